@@ -8,17 +8,17 @@ import { VOTERS_BYTES_MAX } from '../office/limits.ts'
 import { textOf, warn } from '../office/message.ts'
 import { problemLine } from '../office/problem.ts'
 import { saveMapping } from '../office/reading/mapping-file.ts'
-import { allot, audienceOf, audienceText, requireAllotment } from '../office/series/allot.ts'
+import { allot, audienceColumns, audienceOf, audienceText, requireAllotment } from '../office/series/allot.ts'
 import { indent, oneLine, table } from '../office/text.ts'
 import { accountOf, layoutLines } from '../office/voters/account.ts'
 import { type CredentialsOptions, tableOf, type VoterTable } from '../office/voters/credentials.ts'
 import { cellDoubtsOf, doubtsOf, postalDoubtsOf } from '../office/voters/doubts.ts'
 import type { Layout } from '../office/voters/layout.ts'
 import type { MappingOptions } from '../office/voters/mapping.ts'
+import { openColumnDoubt, openColumns } from '../office/voters/open-columns.ts'
 import type { MappingDoubt } from '../office/voters/proposal/doubt.ts'
 import { readForRegisters } from '../office/voters/registered-list.ts'
 import { listAtScale } from '../office/voters/scale.ts'
-import { openColumnDoubt, openColumns } from '../office/voters/selection.ts'
 import { mapVoters } from '../office/voters/voter-list.ts'
 import { type VoterFileOptions, type VotersFile, withMapping } from '../office/voters/voters-in.ts'
 import type { Context } from './context.ts'
@@ -31,6 +31,8 @@ export interface ListOption extends VoterFileOptions {
   readonly register?: readonly string[]
   readonly saveMapping?: string
   readonly weightScale?: number
+  /** The ballot papers whose columns are in use, although they have no role in the mapping. */
+  readonly series?: PaperSeries | undefined
 }
 
 export type ListPrompter = Pick<Context, 'ask' | 'confirms' | 'warn' | 'progress' | 'include'>
@@ -44,10 +46,15 @@ const PAPER_DOUBTS: readonly MappingDoubt['option'][] = [
   'only',
 ]
 
-function doubtsAbout(layout: Layout, { mapping }: MappingOptions, isPaper: boolean): readonly MappingDoubt[] {
+function doubtsAbout(
+  layout: Layout,
+  { mapping, series }: MappingOptions & Pick<ListOption, 'series'>,
+  isPaper: boolean,
+): readonly MappingDoubt[] {
   // The mapping of a list of voters settles the columns that its own file had.
   const known = mapping && !isPaper ? (mapping.headings ?? layout.headings) : []
-  const all = [...layout.doubts, ...openColumns(layout, known).map((one) => openColumnDoubt(one, layout))]
+  const open = openColumns(layout, [...known, ...audienceColumns(series)])
+  const all = [...layout.doubts, ...open.map((one) => openColumnDoubt(one, layout))]
   // A heading that is taken for a paper voter is in no register, and so causes an error of its own.
   return all.filter(
     ({ code, option, isBlocking }) =>
@@ -68,7 +75,7 @@ export async function confirmVoters(
   const options = { ...stated, ...(isPaper && (await settleRows(path, bytes, stated, prompter))) }
   const read = await readForRegisters(bytes, options, given.register ?? [])
   const show = (lines: readonly string[], layout: Layout): void => {
-    const doubts = doubtsAbout(layout, options, isPaper)
+    const doubts = doubtsAbout(layout, { ...options, series: given.series }, isPaper)
     // A terminal lays out a table only if it gets all lines together.
     prompter.progress([`${path}:`, ...lines.map(indent)].join('\n'))
     const inError = read.ok ? undefined : doubts.find(({ isBlocking }) => isBlocking)
@@ -107,7 +114,7 @@ export async function listInUse(
 
 /** Returns the voters who are to get letters, and warns of their postal addresses. */
 export async function votersForLetters(
-  options: CredentialsOptions,
+  options: CredentialsOptions & Pick<ListOption, 'series'>,
   prompter: ListPrompter,
 ): Promise<VoterTable> {
   const list = await confirmVoters(options.voters, options, prompter)

@@ -161,3 +161,6 @@ export const ENTRY_VALUES_MAX = 2048
 
 /** How long an enrolment server waits before it asks again whether its election is cancelled. */
 export const CANCELLATION_PAUSE_MS = 60_000
+
+/** Maximum number of replaced nonces that are kept for one person. Each took a log-in in that name. */
+export const REPLACED_NONCES_MAX = 100

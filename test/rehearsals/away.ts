@@ -87,6 +87,8 @@ interface Prepared {
   readonly uuid: string
   /** The path of the file for the other registrars. */
   readonly roll: string
+  /** The options with which they compare it. */
+  readonly lists: readonly string[]
 }
 
 /** Publishes an election, and makes the codes of its voters. */
@@ -100,13 +102,16 @@ async function prepare(scene: Scene, name: string, begins: number, ends: number)
   await makeCodes(clerk)
   const uuid = new URL(clerk.page.url()).searchParams.get('election') ?? ''
   await clerk.unfold('Unencrypted files')
-  return { uuid, roll: await saved(clerk, 'roll.json') }
+  const lists = ['--voters', list, '--register', await saved(clerk, 'register.csv')]
+  return { uuid, lists, roll: await saved(clerk, 'roll.json') }
 }
 
 /** The second registrar signs at another machine. */
-async function signElsewhere({ network }: Scene, { uuid, roll }: Prepared): Promise<void> {
+async function signElsewhere({ network }: Scene, { uuid, roll, lists }: Prepared): Promise<void> {
   const key = ['--key', network.registrarKeys[1], '--home', network.homes[0]!]
-  assert.ok((await psephosJson<{ accepted: boolean }>(['roll', 'sign', uuid, roll, ...key])).accepted)
+  assert.ok(
+    (await psephosJson<{ accepted: boolean }>(['roll', 'sign', uuid, roll, ...lists, ...key])).accepted,
+  )
 }
 
 /** Opens the tasks of the first election in another tab, which nobody touches any more. */

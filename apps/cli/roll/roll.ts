@@ -6,6 +6,7 @@ import { shell, toHex } from '../../../core/base/index.ts'
 import { isSeriesId } from '../../../core/ledger/index.ts'
 import { keepHeapSmall } from '../../../node/garbage.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
+import { isReserveWithPaper } from '../../office/exchange/compare.ts'
 import { namesOf } from '../../office/names.ts'
 import type { NetworkOptions } from '../../office/network.ts'
 import { type Approved, approve, hashOfPlan } from '../../office/plan.ts'
@@ -134,12 +135,27 @@ export async function runSign(
   await withOffice('registrar', options, context, async (session) => {
     const own = { registrar: session.key.publicKey, signer: { key: options.key, signingKey: session.key } }
     const plan = await showRolls(session.client, id, file, { ...options, ...own, content }, context)
+    if (!options.publishes) await requireReservesRegister(session.client, plan.rolls[0]!, context)
     const settle = await settleEarlierPaper(session, plan.rolls[0]!, file, options, context)
     const rolls = await signRolls(await confirmRolls(plan, context), session)
     await settle?.()
     if (isSeriesId(id)) reportPapers(id, { ...plan, rolls }, context)
     else report(rolls[0]!, options.voters, context)
   })
+}
+
+/** Fails if a person signs a reserve without its register. A script may keep it elsewhere, and is warned. */
+async function requireReservesRegister(
+  client: Client,
+  { record, compared }: CheckedRoll,
+  context: Context,
+): Promise<void> {
+  if (compared === 'people' || !(await isReserveWithPaper(client, record))) return
+  const text =
+    "without this reserve's register, you cannot strike off its paper voters, who could then count twice. " +
+    'Get it from the maker of the roll, and add --voters FILE --register FILE'
+  if (context.ask) throw usageError(text)
+  context.warn(text)
 }
 
 function report(
@@ -209,8 +225,9 @@ async function showRolls(
   options: RollOptions,
   context: Context,
 ): Promise<RollPlan> {
-  const list = await listInUse(options, context)
-  if (list && isSeriesId(id)) await confirmAllotment((await fetchPapers(client, id)).series, list, context)
+  const series = options.voters && isSeriesId(id) ? (await fetchPapers(client, id)).series : undefined
+  const list = await listInUse({ ...options, series }, context)
+  if (list && series) await confirmAllotment(series, list, context)
   const plan = await planRolls(client, id, file, { ...options, list }, context)
   for (const line of plan.rolls.flatMap(({ terms }) => terms))
     context.progress(completed(line, context.given))

@@ -25,6 +25,7 @@ import {
   readPaperVoters,
   scannedVoters,
 } from '../../office/voters/paper-voters.ts'
+import { requireUnbrokenSeal } from '../../office/voters/register.ts'
 import { statedScale } from '../../office/voters/scale.ts'
 import { readScans } from '../../office/voters/scans.ts'
 import {
@@ -195,8 +196,13 @@ async function withElectorate(
   use: (electorate: Electorate) => Promise<void>,
 ): Promise<void> {
   const { client, key, reporter } = session
-  const check = (read: CertifiedElection, register: readonly string[]): Promise<readonly string[]> =>
-    checkRegisters(session, read, key, { ...options, register })
+  const check = async (read: CertifiedElection, register: readonly string[]): Promise<readonly string[]> => {
+    const doubts = await checkRegisters(session, read, key, { ...options, register })
+    // A register that this registrar has compared at the signing needs no seal.
+    if (doubts.length > 0 && !options.despiteRegister)
+      for (const file of register) await requireUnbrokenSeal(read.record.draft.uuid, file)
+    return doubts
+  }
   if (isSeriesId(id))
     return withPapersRegisters(client, id, options.register ?? [], async (files, registered) => {
       const voters = await loadVoterRegister(files)

@@ -27,7 +27,7 @@ export async function runGeneratePapers(
       'give --draft FILE, and make that file yourself: ' +
         shell`psephos election show ${id} --json ${context.given.network} > FILE`,
     )
-  const voters = await votersForLetters(options, context)
+  const voters = await votersForLetters({ ...options, series: plan.series }, context)
   await confirmAllotment(plan.series, voters, context)
   const { key, network } = context.given
   const made = await generatePapers(plan, voters, options, context)

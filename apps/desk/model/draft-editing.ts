@@ -44,14 +44,19 @@ export function suggestedFor(draft: DraftContent, voters = 0): TypedFields {
     latestClosing: timeAt(closes + DAY_MS),
     earliestClosing: timeAt((opens + closes) / 2),
     spares: accessOf(draft) === 'letters' && spares > 0 ? spares : undefined,
+    maker: accessOf(draft) === 'letters' || undefined,
   }
 }
 
 /** Lets each option that is on and still has its `earlier` suggestion follow the draft's dates and voters. */
 export function withSuggested(draft: DraftContent, earlier: TypedFields, voters?: number): DraftContent {
   const suggested = suggestedFor(draft, voters)
-  // A corrected election keeps the spare letters of its original.
-  const keys = ['latestClosing', 'earliestClosing', ...(draft.corrects ? [] : (['spares'] as const))] as const
+  // A corrected election keeps the spare letters and the maker of its original.
+  const keys = [
+    'latestClosing',
+    'earliestClosing',
+    ...(draft.corrects ? [] : (['spares', 'maker'] as const)),
+  ] as const
   const following = keys.filter((key) => draft[key] !== undefined && draft[key] === earlier[key])
   return { ...draft, ...Object.fromEntries(following.map((key) => [key, suggested[key]])) }
 }

@@ -19,6 +19,7 @@ import { repeatedIn } from '../../office/drafts/labels.ts'
 import { collected, type DraftField } from '../../office/drafts/problems.ts'
 import { checkWithoutLetters } from '../../office/drafts/provisions.ts'
 import { faultOfQuestions, trusteesFault } from '../../office/drafts/return-codes.ts'
+import { isVacancy } from '../../office/founding/vacancy.ts'
 import type { Problem } from '../../office/problem.ts'
 import { nameKey } from '../../office/voters/names.ts'
 import { LEAST_BALLOTS } from '../limits.ts'
@@ -27,6 +28,7 @@ import {
   answersOf,
   type DraftAnswer,
   type DraftContent,
+  fieldsIn,
   finishedQuestions,
   groupNames,
   paperAnswer,
@@ -48,6 +50,7 @@ export function draftProblems(draft: DraftContent, now: number, genesis?: Genesi
     }
     if (outdatedTexts(draft).length > 0) root.at('translations').note('translation-outdated')
     if (draft.electorates) checkGroups(groupNames(draft), root.at('electorates'))
+    if (genesis) checkSigners(draft, genesis, root.at('electorates'))
     checkPapers(draft, root)
     if (draft.closesAt !== '' && draft.latestClosing === draft.closesAt)
       root.at('latestClosing').note('latest-invalid')
@@ -95,6 +98,16 @@ function checkGroups(electorates: readonly string[], field: DraftField): void {
   const name = repeatedIn(electorates)
   if (name !== undefined) field.note('groups-same', { name })
   else if (pollFault({ poll: '', electorates })) field.note('groups-invalid', { max: MAX_ELECTORATES })
+}
+
+/** Refuses a group that one registrar would run alone, although the network has a second. */
+function checkSigners(draft: DraftContent, genesis: Genesis, field: DraftField): void {
+  if (genesis.registrars.filter((one) => !isVacancy(one)).length < 2) return
+  for (const [i, name] of groupNames(draft).entries()) {
+    const { registrars, registrarThreshold } = { ...fieldsIn(draft), ...fieldsIn(draft.electorates![i]) }
+    if (Number(registrarThreshold) === 1 || (Array.isArray(registrars) && registrars.length === 1))
+      field.note('group-alone', { name })
+  }
 }
 
 function checkPapers(draft: DraftContent, root: DraftField): void {

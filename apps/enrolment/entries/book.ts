@@ -7,7 +7,8 @@
  * even through other servers. It could use them to submit its own tickets. To prevent this, a new entry
  * replaces the stored one only if the new log-in happened after the stored entry arrived here. If the
  * identity provider's clock is fast, two entries from the same log-in can both pass this check. They then
- * cancel each other, and both are kept as evidence.
+ * cancel each other, and both are kept as evidence. A replaced nonce never counts again for that person,
+ * because a provider can renew an old token with a later time.
  *
  * A cheating server can also submit a copy of an entry before the voter submits the original. The copy may
  * lack the proofs, or carry another person's log-in for the same nonce. So an entry with proofs replaces a
@@ -21,6 +22,7 @@ import type { Entry, HandedTicket } from '../../../client/index.ts'
 import { concat, fromHex, fromJson, toHex, utf8 } from '../../../core/base/index.ts'
 import { sha256Hex } from '../../../core/crypto/index.ts'
 import type { Database, Operation } from '../../../storage/index.ts'
+import { REPLACED_NONCES_MAX } from '../limits.ts'
 import { keyId } from '../log-in/token.ts'
 
 /** The state of the e-mail that notifies a person of their entry. */
@@ -38,6 +40,8 @@ export interface Kept {
   readonly arrivedAt?: number
   /** Whether this server previously held a different entry (one with another nonce) for the same person. */
   readonly hasReplaced?: boolean
+  /** The nonces of the person's replaced entries, oldest first. */
+  readonly replaced?: readonly string[]
 }
 
 /** A checked entry, with the nonce of its log-in and the person's index in the list of voters. */
@@ -59,6 +63,7 @@ interface CurrentEntry {
   readonly at: number
   readonly arrivedAt: number
   readonly hasReplaced: boolean
+  readonly replaced: readonly string[]
   readonly isProven: boolean
   readonly ids: readonly string[]
   readonly credentials: readonly string[]
@@ -250,11 +255,13 @@ export class Book {
     if (known === undefined) return { ...entry, hasReplaced: false }
     const hasReplaced = known.hasReplaced || known.ids.some((id) => nonceIn(id) !== nonce)
     const isAgain = this.standing(place) === nonce && at <= known.at
-    return { ...entry, hasReplaced, ...(isAgain && { arrivedAt: known.arrivedAt }) }
+    const ended = at > known.at ? known.ids.map(nonceIn).filter((one) => one !== nonce) : []
+    const replaced = [...known.replaced, ...ended].slice(-REPLACED_NONCES_MAX)
+    return { ...entry, hasReplaced, replaced, ...(isAgain && { arrivedAt: known.arrivedAt }) }
   }
 
   #judge(
-    { place, nonce, at, arrivedAt, entry, isTold, hasReplaced }: NewEntry,
+    { place, nonce, at, arrivedAt, entry, isTold, hasReplaced, replaced = [] }: NewEntry,
     id: string,
   ): {
     readonly result: Entered
@@ -270,7 +277,7 @@ export class Book {
       const isBetter = isProven(entry) === known!.isProven ? at > known!.at : isProven(entry)
       if (!isBetter) return refuse('same')
     } else if (known !== undefined) {
-      if (at < known.at) return refuse('newer-entry')
+      if (at < known.at || known.replaced.includes(nonce)) return refuse('newer-entry')
       // An entry that was cancelled becomes valid again only if it comes with a later log-in.
       if (at === known.at && known.ids.map(nonceIn).includes(nonce)) return refuse('log-in-used')
     }
@@ -280,6 +287,7 @@ export class Book {
       at,
       ...(arrivedAt !== undefined && { arrivedAt }),
       ...(hasReplaced && { hasReplaced }),
+      ...(replaced.length > 0 && { replaced }),
     }
     if (isAgain) return { result: 'same', changes: [put(ENTRIES, id, kept)] }
     if (known !== undefined && at <= known.arrivedAt) return refuse('log-in-early')
@@ -310,7 +318,11 @@ export class Book {
   }
 
   /** Adds a stored entry to the indexes in memory. */
-  #place(place: number, id: string, { entry, at, arrivedAt = at, hasReplaced = false }: Kept): void {
+  #place(
+    place: number,
+    id: string,
+    { entry, at, arrivedAt = at, hasReplaced = false, replaced = [] }: Kept,
+  ): void {
     const known = this.#people.get(place)
     const isRival = known !== undefined && !known.ids.includes(id)
     if (isRival && known.at > at) return
@@ -328,6 +340,7 @@ export class Book {
       at,
       arrivedAt,
       hasReplaced,
+      replaced,
       isProven: provenFor !== undefined,
       ids: isSecond ? [...known!.ids, id] : [id],
       credentials: isSecond ? [...known!.credentials, ...credentials] : credentials,

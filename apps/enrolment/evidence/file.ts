@@ -97,7 +97,7 @@ export async function writeEvidence(
     path,
     (async function* () {
       yield line(first)
-      for await (const [, kept] of book.entries()) {
+      for await (const [, { replaced: _, ...kept }] of book.entries()) {
         entries++
         yield line(kept)
       }

@@ -12,9 +12,8 @@
  *   reuses a nonce.
  * - If an honest server missed a voter's second entry, a cheating server can make the first entry count, or
  *   neither. The report can miss an old key that is enrolled under another name.
- * - Differing or damaged files, or a corrected weight, can put a person into two groups of an exchange. The
- *   command checks less than the clerk's desk. Clerks should compare fingerprints, and run `roll check` on
- *   all groups' registers.
+ * - Differing or damaged files, or a corrected weight, can put a person into two groups of an exchange. A
+ *   command notices this only if the registrar signs each group's roll with its register.
  * - If a spreadsheet stores `00042` but shows `M00042`, the wrong account can enrol. A list in CSV prevents
  *   this.
  */

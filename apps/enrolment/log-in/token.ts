@@ -11,8 +11,8 @@
  * Remaining risks (docs/security/risks.md):
  * - An attacker who uses a voter's session at the provider can replace the voter's entry, and learns the
  *   voter's name and weight. Voters should be told if `acceptsSessions` is set.
- * - With `acceptsSessions`, a cheating server can keep replacing the entry for as long as the provider renews
- *   the stolen log-in.
+ * - With `acceptsSessions`, a cheating server can replace the entry once for each stolen log-in. While its
+ *   entry stands, renewing the token every second can make the voter's own log-in seem too old.
  * - Even a prepared link to an honest server works, if its author can read the browser's history or runs a
  *   program on the voter's machine. So voters should log in only from the voters' page.
  * - The attacker can suppress the confirmation by exhausting the daily limit of e-mails. Confirmations name

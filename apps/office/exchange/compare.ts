@@ -1,10 +1,22 @@
-/** Checks a roll against the exchanges of its election before a registrar signs the roll. */
+/**
+ * Checks a roll against the exchanges of its election before a registrar signs the roll.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - Before protocol version 5, a voter in a reserve can hand in a key of another group with the same weight,
+ *   and void its ballot by voting on paper.
+ */
 
 import type { Client } from '../../../client/index.ts'
 import { durationText, equalBytes, shell, toHex } from '../../../core/base/index.ts'
 import { type HashedRoll, rollEntries } from '../../../core/election/index.ts'
 import { exchangeIn, groupOf, isReserveOf } from '../../../core/election/internal.ts'
-import { type ElectionRecord, exchangeFault, isVoid } from '../../../core/ledger/index.ts'
+import {
+  applies,
+  type ElectionRecord,
+  exchangeFault,
+  isVoid,
+  provisionsOf,
+} from '../../../core/ledger/index.ts'
 import { OfficeError } from '../error.ts'
 import { EXCHANGE_FAIR_MS, EXCHANGE_VOTERS_MIN } from '../limits.ts'
 import { localTime } from '../local-time.ts'
@@ -35,6 +47,7 @@ export async function requireExchanged(
   await requireSoundExchange(client, election.record, roll, reporter)
   const all = await client.exchanges(election)
   if (all.length === 0) return false
+  requireUndividedReserves(election.record, heldExchanges(all))
   const right = await exchangedRoll(client, uuid, all, options, reporter)
   showExchanges(right, reporter)
   if (equalBytes(rollHash(right), roll.hash)) return true
@@ -50,6 +63,30 @@ export async function requireExchanged(
       `${added} of its voters did not come out of them, and ${missing} are missing. ` +
       shell`Write the right one with psephos roll exchange ${uuid} --out FOLDER --home DIR`,
   )
+}
+
+/**
+ * Fails if a reserve replaces one of several groups of a weight. Its voters could hand in keys that another
+ * group has published, and void their owners' ballots by voting on paper. Only older elections need groups.
+ */
+function requireUndividedReserves(record: ElectionRecord, held: readonly ElectionRecord[]): void {
+  if (!applies('endings', record) || provisionsOf(record).paper === false || record.roll !== undefined) return
+  for (const { draft } of held) {
+    const stated = exchangeIn(draft.questions)
+    if (stated?.isReserve && stated.groups > 1)
+      throw new OfficeError(
+        'roll-differs',
+        `the reserve ${draft.uuid} is for one of ${stated.groups} groups of the same weight, so its voters ` +
+          "could void other people's ballots. Ask the administrator for a new draft",
+      )
+  }
+}
+
+/** Whether the record is a reserve without a roll, whose voters can also vote on paper. */
+export async function isReserveWithPaper(client: Client, { draft, roll }: ElectionRecord): Promise<boolean> {
+  const stated = exchangeIn(draft.questions)
+  if (!stated?.isReserve || roll !== undefined) return false
+  return provisionsOf((await client.election(stated.election)).record).paper !== false
 }
 
 /**

@@ -6,7 +6,7 @@
  * come from notes that were saved when this registrar signed that exchange's roll. The notes are in the
  * folder `KEY.people`, where KEY is the path to the registrar's key:
  * - For each signed roll, one file lists an HMAC of each person, keyed with the registrar's private key. A
- *   second file lists the tickets.
+ *   second file lists the tickets, and a third an HMAC of each name, in the order of the first.
  * - The file `compared` has a line for each set of rolls that this registrar compared without finding a
  *   person twice.
  *
@@ -149,8 +149,7 @@ function isAmong({ read: { record } }: CertifiedExchange, names: readonly string
 
 const comparedPath = (key: string): string => join(`${key}.people`, 'compared')
 
-async function comparedLines(key: string): Promise<readonly string[]> {
-  const path = comparedPath(key)
+async function linesOf(path: string): Promise<readonly string[]> {
   return (await exists(path)) ? (await readText(path, ROLL_BYTES_MAX)).split('\n') : []
 }
 
@@ -170,22 +169,27 @@ export async function noteHolders(
 ): Promise<void> {
   if (!(await canNote(signer.key))) return
   await makePrivateDirectory(`${signer.key}.people`)
-  const marks = people.map((voter) => markOf(signer, exchange, voter)).sort()
+  const names = new Map(people.map((voter) => [markOf(signer, exchange, voter), voter.name]))
+  const marks = [...names.keys()].sort()
+  const nameMarks = marks.map((mark) => markOf(signer, exchange, { name: names.get(mark)! }))
+  await replaceFile(`${notePath(signer, uuid, hash)}.names`, nameMarks.join('\n'), 0o600)
   await replaceFile(notePath(signer, uuid, hash), marks.join('\n'), 0o600)
   await replaceFile(`${notePath(signer, uuid, hash)}.tickets`, tickets.join('\n'), 0o600)
   if (compared.length < 2) return
-  const lines = new Set([...(await comparedLines(signer.key)), compared.join(' ')])
+  const lines = new Set([...(await linesOf(comparedPath(signer.key))), compared.join(' ')])
   await replaceFile(comparedPath(signer.key), [...lines].join('\n'), 0o600)
 }
 
 /**
  * Reads the ticket holders of these exchanges from the registrar's saved notes. `isWhole` is false if a
- * holder in the notes is no longer on the list of voters.
+ * holder in the notes is no longer on the list of voters. A correction can have changed that holder's number
+ * or address, so a namesake among the `own` holders is then taken for the same person, as at the desk.
  */
 async function notedHolders(
   signer: Signer,
   others: readonly CertifiedExchange[],
   list: readonly Voter[],
+  own: readonly Voter[],
 ): Promise<readonly (Holders & { readonly isWhole: boolean })[]> {
   const noted = []
   let voters: ReadonlyMap<string, Voter> | undefined
@@ -197,9 +201,10 @@ async function notedHolders(
       voters ??= byReadings(list, (voter) => markOf(signer, exchange, voter))
       const marks = (await readText(path, ROLL_BYTES_MAX)).split('\n')
       const people = marks.flatMap((mark) => voters?.get(mark) ?? [])
-      const hasTickets = await exists(`${path}.tickets`)
-      const tickets = hasTickets ? (await readText(`${path}.tickets`, ROLL_BYTES_MAX)).split('\n') : []
-      noted.push({ uuid, hash, exchange, people, tickets, isWhole: people.length === marks.length })
+      const lost = new Set((await linesOf(`${path}.names`)).filter((_, i) => !voters?.has(marks[i]!)))
+      const changed = own.filter(({ name }) => lost.size > 0 && lost.has(markOf(signer, exchange, { name })))
+      const [tickets, isWhole] = [await linesOf(`${path}.tickets`), people.length === marks.length]
+      noted.push({ uuid, hash, exchange, people: [...people, ...changed], tickets, isWhole })
     }
   return noted
 }
@@ -229,7 +234,7 @@ export async function requireOneGroupEach(
     isVoid(one.read.record) || others.some((first) => isReserveOf(one, first) && hasResult(first.read.record))
   const rivals = others.filter((one) => groupKey(one) !== groupKey(own.exchange) && !isUnused(one))
   const uuids = rivals.map(({ read }) => read.record.draft.uuid)
-  const noted = signer === undefined ? [] : await notedHolders(signer, rivals, list)
+  const noted = signer === undefined ? [] : await notedHolders(signer, rivals, list, own.people)
   const whole = [own, ...given.filter(({ uuid }) => uuids.includes(uuid))]
   const twice = twiceText([...whole, ...noted]) ?? sharedText([...whole, ...noted])
   if (twice !== undefined && !despiteExchange)
@@ -260,7 +265,7 @@ export async function warnOfUncomparedGroups(
   const all = await client.exchanges(await client.election(uuid))
   const held = all.filter(({ read }) => hasResult(read.record))
   if (new Set(held.map(groupKey)).size < 2) return
-  const lines = await comparedLines(key)
+  const lines = await linesOf(comparedPath(key))
   if (lines.some((line) => held.every((one) => isAmong(one, line.split(' '))))) return
   const uuids = held.map(({ read }) => read.record.draft.uuid)
   warn(reporter, (t) => t.uncomparedGroups({ exchanges: quotedNames(uuids), first: uuids[0] ?? '' }))

@@ -274,6 +274,9 @@ function personIn(row: PaperRow<Found & Enrolled>, options: PaperOptions): Paper
     options.voters === undefined
       ? found.isSecret !== true && marks.some((key) => !cellsOf({ ...found, others: [] }).includes(key))
       : found.listed === undefined || !isInRow(found.listed, line.name, marks)
+  // Only another registrar's `missing.csv` says that no namesake has the line's number.
+  const hasOtherId = line.id && found.id && nameKey(line.id) !== nameKey(found.id)
+  if (isUnconfirmed && hasOtherId && options.voters === undefined) return REASONS.differs
   const others = found.others.map((other) => other.credentialOf())
   return {
     name: line.name,

@@ -46,6 +46,8 @@ export interface RegisterFile {
    * file was made for, or undefined if there is no such evidence.
    */
   proven(): Partial<SealedFor> | undefined
+  /** Whether the file has a seal, valid or not. */
+  readonly hasSeal?: boolean
   /** Returns the fingerprint that signatures under a roll name; undefined without a valid seal. */
   fingerprint(rollHash: Uint8Array): Uint8Array | undefined
 }
@@ -102,7 +104,18 @@ export async function readRegisterFile(uuid: string, file: string): Promise<Regi
   const proven = (): SealedFor | undefined =>
     (sealed ??= seal === undefined ? undefined : openSeal(lines(), seal))
   const fingerprint: RegisterFile['fingerprint'] = (hash) => proven() && cellFingerprint(lines(), seal!, hash)
-  return { people: all.filter(isPerson), spares, proven, fingerprint }
+  return { people: all.filter(isPerson), spares, proven, fingerprint, hasSeal: seal !== undefined }
+}
+
+/** Fails if a register has a seal that does not fit its lines. */
+export async function requireUnbrokenSeal(uuid: string, file: string): Promise<void> {
+  const { hasSeal, proven } = await readRegisterFile(uuid, file)
+  if (hasSeal && proven() === undefined)
+    throw new OfficeError(
+      'register-differs',
+      `${file} was changed after it was sealed, so no voter was struck off. Give the register as ` +
+        'it was made. If you know why this one differs, add --despite-register',
+    )
 }
 
 /** Reads the spares of a directory of credentials, with their secret codes. */

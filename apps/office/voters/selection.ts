@@ -1,20 +1,15 @@
 /**
- * Selects the rows of a list by the values in one column, and finds the columns that may be meant for that.
- * Offices often keep one list and mark it, as in "Voted on paper: yes" or "Status: Deceased".
- *
- * psephos never proposes a selection, because "yes" can also stand under "Moved away".
+ * Selects the rows of a list by the values in one column. Offices often keep one list and mark it, as in
+ * "Voted on paper: yes" or "Status: Deceased".
  */
-import { ok, type Refusal, type Result, shell } from '../../../core/base/index.ts'
-import { FEW_VALUES_MAX, OFFERED_VALUES_MAX } from '../limits.ts'
+import { ok, type Refusal, type Result } from '../../../core/base/index.ts'
 import type { Message } from '../message.ts'
-import { mappedColumns, namedColumns, optionValue, typedColumn } from '../reading/mapping.ts'
+import { mappedColumns, namedColumns, typedColumn } from '../reading/mapping.ts'
 import type { Row } from '../reading/table.ts'
 import { unclear } from '../reading/unclear.ts'
-import type { Layout } from './layout.ts'
 import type { MappingOptions, RowSelection } from './mapping.ts'
-import { freeColumns } from './proposal/columns.ts'
 import { columnsText, type MappingDoubt } from './proposal/doubt.ts'
-import { areMarks, isTick } from './proposal/marks.ts'
+import { isTick } from './proposal/marks.ts'
 import { groupValues, type ValueGroup, valueKey, valuesMessage } from './values.ts'
 
 /** A selection as it applies to one table. */
@@ -24,13 +19,6 @@ export interface Selection {
   readonly column: number
   /** The rows that would be voters without the selection. */
   readonly among: readonly Row[]
-}
-
-/** A column with few different values. */
-export interface ValueColumn {
-  readonly column: number
-  readonly groups: readonly ValueGroup[]
-  readonly isMark: boolean
 }
 
 /** Finds the selection of the options, or else of their mapping; undefined if all rows are meant. */
@@ -58,7 +46,8 @@ export function unselectedLines(selection: Selection | undefined, rows: readonly
   return new Set(left.flatMap(({ places }) => places.map((place) => rows[place]!.number)))
 }
 
-function groupsIn(rows: readonly Row[], column: number, max?: number): readonly ValueGroup[] {
+/** Groups rows by one column. Stops after more than `max` groups. */
+export function groupsIn(rows: readonly Row[], column: number, max?: number): readonly ValueGroup[] {
   const cells = rows.map((row) => row.cells[column] ?? '')
   return [...groupValues(cells, max).values()]
 }
@@ -78,56 +67,6 @@ export function selectionMessage(selection: Selection, headings: readonly string
   const columns = columnsText([selection.column], headings)
   return (t) =>
     t.mapping.selected({ columns, taken: valuesMessage(taken)(t), left: valuesMessage(left)(t) || '0' })
-}
-
-/** Returns the selecting column, and the columns without a role that could select. Marks come first. */
-export function valueColumns(
-  layout: Layout,
-  rows: readonly Row[] = layout.selection?.among ?? layout.rows,
-): readonly ValueColumn[] {
-  // A desk's file has only paper voters, and its other columns are for psephos.
-  if (['about', 'credential'].every((heading) => layout.headings.includes(heading))) return []
-  return freeColumns(layout, layout.roles)
-    .flatMap((column) => {
-      const groups = groupsIn(rows, column, OFFERED_VALUES_MAX)
-      if (groups.length > OFFERED_VALUES_MAX) return []
-      const isMark = areMarks(groups)
-      const areFew = groups.length > 1 && groups.length <= FEW_VALUES_MAX && groups.length < rows.length
-      return isMark || areFew || column === layout.selection?.column ? [{ column, groups, isMark }] : []
-    })
-    .sort((a, b) => Number(b.isMark) - Number(a.isMark))
-}
-
-/**
- * Returns the columns of which the user has not said whether they select rows. A selection settles all
- * columns, except that one by a station or a status does not settle a column of marks. `used` has the
- * headings of columns with a known purpose.
- */
-export function openColumns(layout: Layout, used: readonly string[] = []): readonly ValueColumn[] {
-  const { selection, mapping, rows } = layout
-  if (mapping.allRows || (selection && areMarks(groupsIn(selection.among, selection.column)))) return []
-  return valueColumns(layout, rows)
-    .filter(({ column }) => !used.map(valueKey).includes(valueKey(layout.headings[column]!)))
-    .filter(({ column, isMark }) => !selection || (isMark && column !== selection.column))
-}
-
-/** Returns the doubt about an open column. Its advice has an option for each likely value. */
-export function openColumnDoubt(
-  { column, groups }: ValueColumn,
-  { headings, selection }: Layout,
-): MappingDoubt {
-  const columns = columnsText([column], headings)
-  const options = groups
-    .slice(0, FEW_VALUES_MAX)
-    .map(({ value }) => shell`--only ${`${optionValue(column, headings)}=${value}`}`)
-  return {
-    code: 'values-unused',
-    message: (t) => t.mapping.unusedValues({ columns, values: valuesMessage(groups)(t) }),
-    option: 'only',
-    advice: selection
-      ? 'only one column can select, so delete the other lines from the file, or give --all-rows with --only'
-      : `add --all-rows if all lines are meant, or else one or more of ${options.join(' ')}`,
-  }
 }
 
 /** Returns a doubt if a selected value is in no row, or if only some kinds of tick are selected. */

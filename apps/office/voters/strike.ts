@@ -7,9 +7,10 @@
  * handed in with it (`core/ledger/tickets/tickets.ts`).
  *
  * Remaining risks (docs/security/risks.md):
- * - Namesakes get confused if the list of voters (`--voters`) is missing or renumbered. `roll strike` does
- *   not check the register's seal, the list's version or `missing.csv`.
- * - If a reserve's register is withheld, its voters cannot be struck off, and can count twice.
+ * - A line without a number can mean a namesake whom the register and `missing.csv` both lack, unless the
+ *   registrar gives a current list of voters (`--voters`).
+ * - If the registrar has compared no register at the signing, one without a seal causes only a warning.
+ * - If a script signs a reserve's roll without its register, the maker can withhold it to prevent strikes.
  * - Strikes that a registrar sends in many small lists slow down reports.
  */
 

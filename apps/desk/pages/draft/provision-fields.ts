@@ -71,13 +71,9 @@ export function provisionFields(texts: Texts, view: ProvisionsView): Content {
     printer,
     view.hasEndings === true && option('maker', draft.maker, remark(t.makerHint)),
   ]
-  const hasRare = [
-    draft.reopenWithin,
-    draft.earliestClosing,
-    draft.withdrawals,
-    draft.oneBallot,
-    draft.maker,
-  ].some(Boolean)
+  const hasRare = [draft.reopenWithin, draft.earliestClosing, draft.withdrawals, draft.oneBallot].some(
+    Boolean,
+  )
   const hasDigits = isYes(draft.returnCodes)
   const story = [paragraph(digits.story), paragraph(digits.limits), list(digits.remains)]
   return [

@@ -47,9 +47,9 @@ async function review(request: PageRequest, election: DeskElection, form?: Form)
   if (election.members.length > 0 || election.poll !== undefined) return onward(election)
   if (form?.names.includes('proofreader')) await keepProofreader(folder, form.text('proofreader'))
   const { draft, plan } = await planDraft(request, election)
-  // An interrupted publication must go on with the same draft, even if an earlier desk did not ask about paper.
+  // An interrupted publication must go on with the same draft, even if an earlier desk checked less.
   const problems = draftProblems(draft, now, (await surroundingsOf(request)).genesis)
-  if (problems.some(({ code }) => code !== 'paper-missing' || !journal.isPublishing))
+  if (problems.some(({ code }) => !['paper-missing', 'group-alone'].includes(code) || !journal.isPublishing))
     return { goTo: linkTo('draft', { election: uuid, check: 'yes' }) }
   const title = texts.draft.steps.review
   const steps = stepsHtml(texts, uuid, 'review')

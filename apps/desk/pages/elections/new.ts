@@ -7,7 +7,7 @@ import { systemRandom } from '../../../../node/random.ts'
 import { userText } from '../../../office/html.ts'
 import { machineTimeZone } from '../../../office/local-time.ts'
 import { suggestedFor } from '../../model/draft-editing.ts'
-import { takesRules } from '../../model/surroundings.ts'
+import { takesEndings, takesRules } from '../../model/surroundings.ts'
 import { copyVoters } from '../../model/voters/copy-voters.ts'
 import { type DraftContent, NO_DRAFT, questionOf, TEMPLATES, templatesFor } from '../../store/draft.ts'
 import { carryOrganiser } from '../../store/draft-files.ts'
@@ -123,7 +123,9 @@ async function begun(request: PageRequest, form: Form): Promise<DraftContent> {
   const questions = [questionOf(template, request.texts.draft, hasRules)]
   const draft = { ...NO_DRAFT, uuid: '', questions, telephone, timeZone }
   const { spares, latestClosing } = hasRules ? suggestedFor(draft) : {}
-  return { ...draft, spares, latestClosing }
+  const hasColleagues = (await printersOf(request, draft)).options.length > 1
+  const maker = (hasColleagues && (await takesEndings(request))) || undefined
+  return { ...draft, spares, latestClosing, maker }
 }
 
 async function copied(

@@ -426,6 +426,34 @@ describe('a credential that is handed in again in a reserve', () => {
     assert.deepEqual(await struckWeights(NEWEST_VERSION), [30n])
   })
 
+  it('gets on no roll if it comes from another group of the same weight', () => {
+    const chain = aTicketChain()
+    const { exchanges } = draftExchanges(chain, [{ weight: 1n, groups: 2 }])
+    const [first, reserve] = [exchanges[0]!, exchanges[3]!]
+    const honest = exchangingVoters(first, 2)
+    const cheats = exchangingVoters(reserve, 2).map((one, i) => ({
+      ...one,
+      credential: honest[i]!.credential,
+    }))
+    openExchange(chain, first, honest)
+    holdExchange(chain, first, honest)
+    openExchange(chain, reserve, cheats)
+    holdExchange(chain, reserve, cheats)
+    return withChainCommands(chain, async ({ run, path, key }) => {
+      await run('roll', 'exchange', ELECTION, '--out', path('roll'))
+      const { stderr } = await run(
+        'roll',
+        'publish',
+        ELECTION,
+        path('roll/roll.json'),
+        '--yes',
+        '--key',
+        await key('registrar 1'),
+      )
+      assert.match(stderr, /error: .*2 groups of the same weight/)
+    })
+  })
+
   it('is still struck off under protocol version 3', async () => {
     assert.deepEqual(await struckWeights(3), [1n, 30n])
   })

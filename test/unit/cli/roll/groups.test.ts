@@ -26,6 +26,7 @@ interface Groups extends ChainCommands {
   sign(exchange: number, ...registers: readonly string[]): Promise<CommandRun>
   /** Writes a register that gives the two tickets of an exchange to these people. */
   register(exchange: number, ...names: readonly string[]): string
+  readonly uuids: readonly string[]
   isAccepted(exchange: number): boolean
   /** Holds the exchanges of both groups. Returns a function that publishes and signs the election's roll. */
   hold(): Promise<(does: 'publish' | 'sign', key: string) => Promise<CommandRun>>
@@ -87,6 +88,7 @@ function withGroups(
         await run('roll', 'exchange', election.uuid, '--out', commands.path('out'))
         return (does, by) => run('roll', does, election.uuid, commands.path('out/roll.json'), '--key', by)
       },
+      uuids: exchanges.map(({ uuid }) => uuid),
       isAccepted: (i) => recordOf(chain, exchanges[i]!.uuid).roll !== undefined,
     })
   })
@@ -103,6 +105,28 @@ describe('one group for each person: a registrar who signs the rolls of exchange
       await sign(2, register(2, 'Ada', 'Ben'))
       assert.doesNotMatch((await sign(1, register(1, 'Cy', 'Dora'))).stderr, /NOT COMPARED/)
       assert.ok(isAccepted(1) && isAccepted(2))
+    }))
+
+  it('refuses such a person also after a correction of their number', () =>
+    withGroups(async ({ sign, register, write }) => {
+      const listWith = (ben: number) => write('voters.csv', `name,number\nAda,1\nBen,${ben}\nCy,3\nDora,4\n`)
+      listWith(2)
+      await sign(0, register(0, 'Ada', 'Ben'))
+      listWith(9)
+      assert.match((await sign(1, register(1, 'Cy', 'Ben'))).stderr, /people-differ.*vote twice: "Ben/s)
+      assert.equal((await sign(1, register(1, 'Cy', 'Dora'))).exitCode, 0)
+    }))
+
+  it("demands a reserve's register at a terminal, and warns a script", () =>
+    withGroups(async ({ run, runAt, path, uuids, isAccepted }) => {
+      const sign = ['roll', 'sign', uuids[2]!, path('roll-2.json'), '--key', path('registrar 2.key')]
+      assert.match(
+        (await runAt({ ask: async () => 'yes' }, ...sign)).stderr,
+        /error: .*this reserve's register/,
+      )
+      assert.ok(!isAccepted(2))
+      assert.match((await run(...sign)).stderr, /warning: without this reserve's register/)
+      assert.ok(isAccepted(2))
     }))
 
   it('refuses a ticket that it has signed for another weight', () =>

@@ -1,13 +1,13 @@
 /** The desks of an election that names the maker of its codes. */
 
 import { strict as assert } from 'node:assert'
-import { readFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { namedMakerOf, type Transaction } from '../../../../core/ledger/index.ts'
 import { succeeded, WARD_LIST, withPapers } from '../../../support/desk/ballot-papers.ts'
 import { atADesk, type DeskScene, PASSPHRASE as passphrase } from '../../../support/desk/desk.ts'
 import { dayIn } from '../../../support/desk/desk-drafts.ts'
-import { anEditor, editorOf, wrongFields } from '../../../support/desk/draft-editor.ts'
+import { anEditor, editorOf, saveStep, wrongFields } from '../../../support/desk/draft-editor.ts'
 import { previewList } from '../../../support/desk/lists.ts'
 import { aDeskDraft, bringList, SECOND, seenIn } from '../../../support/desk/registrar.ts'
 import { problemCodes } from '../../../support/desk/signing.ts'
@@ -29,11 +29,27 @@ const codesFile = ({ folder }: DeskScene, uuid: string, name: string): string =>
   join(folder, 'elections', uuid, 'credentials', name)
 
 describe('desks with a named maker', () => {
-  it('name the maker with one tick, which is off at first and does not go with log-ins', () =>
+  it('drop the maker when the clerk chooses log-ins', () =>
     atADesk(async (scene) => {
       const editor = await anEditor(scene)
+      await saveStep(scene, editor.election, 'voters', { access: 'log-in' })
       assert.equal(editor.stored().maker, undefined)
-      await editor.press('save', { 'has-maker': 'yes', printer: Buffer.from(registrars[1]!).toString('hex') })
+    }))
+
+  it('publish no group that one registrar would run alone', () =>
+    atADesk(async (scene) => {
+      const editor = await anEditor(scene)
+      const electorates = ['North', { name: 'South', registrars: ['registrar 1'] }]
+      writeFileSync(join(editor.path, 'draft.json'), JSON.stringify({ ...editor.stored(), electorates }))
+      const { text } = await scene.browser.open(`publish?election=${editor.election}`)
+      assert.match(text, /One registrar alone could falsify the result of \S*South/)
+    }))
+
+  it('name the maker by default, which does not go with log-ins', () =>
+    atADesk(async (scene) => {
+      const editor = await anEditor(scene)
+      assert.equal(editor.stored().maker, true)
+      await editor.press('save', { printer: Buffer.from(registrars[1]!).toString('hex') })
       assert.ok(wrongFields({ ...editor.stored(), exchange: false }).includes('has-maker'))
       const review = await scene.browser.open(`publish?election=${editor.election}`)
       assert.match(review.text, /who makes the codes.{0,80}registrar 2/s)

@@ -2,7 +2,7 @@
 
 import { strict as assert } from 'node:assert'
 import { Book } from '../../../../apps/enrolment/entries/book.ts'
-import { PERSON_BURST } from '../../../../apps/enrolment/limits.ts'
+import { PERSON_BURST, REPLACED_NONCES_MAX } from '../../../../apps/enrolment/limits.ts'
 import type { Entry } from '../../../../client/index.ts'
 import { toHex, utf8 } from '../../../../core/base/index.ts'
 import { systemRandom } from '../../../../node/random.ts'
@@ -43,6 +43,20 @@ describe('the entries in a book', () => {
       const { book: again } = await Book.open(database, placeOf)
       assert.deepEqual([again.standing(0), again.standing(1), (await again.notices()).size], [nonce, salt, 2])
     }
+  })
+
+  it('never count again with a renewed token once they are replaced, also after a restart', async () => {
+    const entry = await town.entry('ada', [town.ticket(0)])
+    const database = memoryDatabase()
+    let at = 0
+    const enter = async (number: number): Promise<string> => {
+      const { book } = await Book.open(database, () => 0)
+      return book.enter({ entry, nonce: `${number}`.padStart(64, '0'), place: 0, at: ++at, isTold: false })
+    }
+    for (let number = 0; number <= REPLACED_NONCES_MAX; number++) assert.equal(await enter(number), 'new')
+    assert.deepEqual([await enter(REPLACED_NONCES_MAX), await enter(0)], ['same', 'newer-entry'])
+    await enter(REPLACED_NONCES_MAX + 1)
+    assert.deepEqual([await enter(1), await enter(0)], ['newer-entry', 'new'])
   })
 
   it('are still read and replaced if an earlier release stored them by their nonce alone', async () => {

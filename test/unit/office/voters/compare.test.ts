@@ -341,7 +341,15 @@ describe('what is not compared: a registrar who follows the documented commands'
       )
       assert.doesNotMatch(await strike('name,number\nAda,11\n', '--voters', NAMESAKES), /NOT CHECKED/)
       await writeFile(join(folder, 'missing.csv'), 'name,number\nZoe,7\n')
-      assert.match(await strike('name,number\nAda,99\n'), /is Ada \(11\)\. NOT CHECKED/)
+      const namesake = await roll(
+        'strike',
+        uuid,
+        'name,number\nAda,99\n',
+        '--register',
+        WITH_ADDRESS,
+        '--yes',
+      )
+      assert.match(namesake.stderr, /error: voters-unknown.*another number/)
     }))
 
   it('is told of a voter who is twice in a list or in a file of codes', () =>

@@ -111,6 +111,30 @@ describe('the seal of a register: a registrar without the codes', () => {
       { registrar: 'registrar 2', registrars: 3 },
     ))
 
+  it('cannot have a voter struck off by a changed register', () =>
+    inTemporaryDirectory(async (folder) => {
+      const files = await made(folder)
+      const chain = aChain()
+      const prepared = aPreparation(chain.networkId, draft, rollEntries(await readRoll(files.roll)))
+      extend(chain, [prepared.draft])
+      extend(chain, [...prepared.keys, ...prepared.chunks, ...prepared.signatures])
+      await withChainCommands(chain, async ({ run, write, key }) => {
+        const strike = [
+          'roll',
+          'strike',
+          election,
+          write('paper.csv', 'name\nAda\n'),
+          '--key',
+          await key('registrar 2'),
+          '--register',
+        ]
+        const changed = write('changed.csv', swapped(readFileSync(files.register, 'utf8')))
+        assert.match((await run(...strike, changed, '--yes')).stderr, /error: .*changed after it was sealed/)
+        assert.match((await run(...strike, changed, '--despite-register')).stdout, /will be struck off/)
+        assert.match((await run(...strike, files.register)).stdout, /will be struck off/)
+      })
+    }))
+
   it('cannot have a copy with weights of 1 signed, or the roll in another election', () =>
     inTemporaryDirectory(async (folder) => {
       const files = await made(folder)

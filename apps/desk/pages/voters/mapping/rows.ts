@@ -4,13 +4,9 @@ import { userText } from '../../../../office/html.ts'
 import { textOf } from '../../../../office/message.ts'
 import type { Layout } from '../../../../office/voters/layout.ts'
 import type { MappingOptions } from '../../../../office/voters/mapping.ts'
+import { openColumnDoubt, openColumns, valueColumns } from '../../../../office/voters/open-columns.ts'
 import { columnsText } from '../../../../office/voters/proposal/doubt.ts'
-import {
-  openColumnDoubt,
-  openColumns,
-  selectionMessage,
-  valueColumns,
-} from '../../../../office/voters/selection.ts'
+import { selectionMessage } from '../../../../office/voters/selection.ts'
 import { valueKey } from '../../../../office/voters/values.ts'
 import type { Form } from '../../forms.ts'
 import { actions, type Content, paragraph } from '../../frame/components.ts'

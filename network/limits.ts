@@ -393,3 +393,6 @@ export const REJECTED_MESSAGE_POINTS = 20
  * third such frame.
  */
 export const BROKEN_FRAME_POINTS = 50
+
+/** Maximum number of nodes that pass `around` on: the asker's sentry, and that of the other validator. */
+export const MAX_RELAY_HOPS = 2

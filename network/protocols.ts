@@ -80,6 +80,13 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   // Allow only a few requests at once, because each answer costs a signature, and only validators that were
   // restored from a backup send this request.
   reached: one(blocks.REACHED_REQUEST.maxBytes, blocks.REACHED.maxBytes, { streams: 8, streamsPerPeer: 2 }),
+  // Each request makes the node ask its neighbours. A chunk has the answers of one of up to 256 validators.
+  around: list(blocks.AROUND_REQUEST.maxBytes, blocks.RELAYED.maxBytes, 256, {
+    answerBytes: 4 * MIB,
+    idleMs: 10_000,
+    streams: 4,
+    streamsPerPeer: 2,
+  }),
   // Enough for the prepares of 256 validators and the ids of a block's transactions.
   prepared: one(limits.MAX_STATEMENT_BYTES, MIB, { streamsPerPeer: 2 }),
   blocks: list(

@@ -13,6 +13,7 @@ export type Protocol =
   | 'status'
   | 'statement'
   | 'reached'
+  | 'around'
   | 'prepared'
   | 'blocks'
   | 'transactions'

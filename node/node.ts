@@ -61,6 +61,8 @@ export interface NodeOptions {
   readonly releaseName?: string | undefined
   /** The checkpoint that the chain must pass. By default, the node follows any certified chain. */
   readonly pin?: Pin
+  /** If a validator has published this address as its own, an observer is its sentry (`peers/relay.ts`). */
+  readonly pages?: { readonly address?: string | undefined }
 }
 
 /**
@@ -247,6 +249,8 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     journal,
     lastSigned,
     verifier,
+    peers,
+    pageAddress: options.pages?.address,
     machine: ports.machine,
     releaseName: options.releaseName ?? 'unknown',
     releases: ports.releases,

@@ -127,6 +127,34 @@ export const REACHED: Message<Reached> = message(
 export const encodeReached: ssz.Encode<Reached> = REACHED.encode
 export const decodeReached: ssz.Decode<Reached> = REACHED.decode
 
+/** Request of `around`: asks a node to send `reached` and `statement` to validators within `hops` of it. */
+export interface AroundRequest extends ReachedRequest, StatementRequest {
+  readonly hops: number
+}
+
+export const AROUND_REQUEST: Message<AroundRequest> = message(
+  'request for the heights of neighbours',
+  ssz.container({ nonce: ssz.BYTES32, validator: ssz.BYTES32, hops: ssz.SAFE_UINT64 }),
+)
+export const encodeAroundRequest: ssz.Encode<AroundRequest> = AROUND_REQUEST.encode
+export const decodeAroundRequest: ssz.Decode<AroundRequest> = AROUND_REQUEST.decode
+
+/** One validator's answers to `reached` and `statement`. The second is empty if it knows no statement. */
+export interface Relayed {
+  readonly reached: Uint8Array
+  readonly statement: Uint8Array
+}
+
+export const RELAYED: Message<Relayed> = message(
+  'relayed height of a validator',
+  ssz.container({
+    reached: ssz.bytesUpTo(REACHED.maxBytes),
+    statement: ssz.bytesUpTo(limits.MAX_STATEMENT_BYTES),
+  }),
+)
+export const encodeRelayed: ssz.Encode<Relayed> = RELAYED.encode
+export const decodeRelayed: ssz.Decode<Relayed> = RELAYED.decode
+
 /**
  * Request of `blocks`: asks for at most `count` blocks (1..MAX_BLOCKS_PER_REQUEST), starting at height
  * `from`.

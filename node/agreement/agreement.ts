@@ -251,6 +251,11 @@ export class Agreement {
     return this.#ownKey.ask(peer, signal, isAgain)
   }
 
+  /** Takes note of an encoded statement that a relay has passed on, if this validator has signed it. */
+  hearOwnVote(bytes: Uint8Array): void {
+    this.#ownKey.hearEncoded(bytes)
+  }
+
   ownVote(): Statement | undefined {
     return this.#ownKey.lastHeard
   }

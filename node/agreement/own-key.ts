@@ -114,10 +114,8 @@ export class OwnKeyWatch {
     try {
       const request = encodeStatementRequest({ validator: signer.publicKey })
       for await (const chunk of transport.request(peer, 'statement', request, signal)) {
-        const statement = this.#authentic(chunk, signer.publicKey)
-        if (statement === undefined)
+        if (!this.hearEncoded(chunk))
           transport.penalise(peer, PENALTY_BAD_STATEMENT, 'a false statement of ours')
-        else this.#judge(statement)
       }
       this.#asked.set(peer, true)
       return true
@@ -129,15 +127,17 @@ export class OwnKeyWatch {
   }
 
   /**
-   * Returns the statement if our key signed it. Does not check the validator index, because this node may not
-   * know the validator set of that height yet.
+   * Judges a statement if our key signed it, and returns whether it did. Does not check the validator index,
+   * because this node may not know the validator set of that height yet.
    */
-  #authentic(bytes: Uint8Array, publicKey: Uint8Array): Statement | undefined {
-    const signed = decodeSigned(bytes)
-    if (!signed.ok) return undefined
+  hearEncoded(bytes: Uint8Array): boolean {
+    const { networkId, validatorSets } = this.#options
+    const [signed, key] = [decodeSigned(bytes), validatorSets.signer?.publicKey]
+    if (!signed.ok || key === undefined) return false
     const { statement, signature } = signed.value
-    const message = statementBytes(this.#options.networkId, statement)
-    return verifySignature(message, signature, publicKey) ? statement : undefined
+    if (!verifySignature(statementBytes(networkId, statement), signature, key)) return false
+    this.#judge(statement)
+    return true
   }
 
   #fail(slot: SigningSlot): void {

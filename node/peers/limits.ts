@@ -92,3 +92,8 @@ export const MAX_BLOCKS_ANSWER_BYTES: number = 16 * MIB
 assert(MAX_GOSSIP_BATCH_BYTES <= MAX_POOL_BYTES, 'what is gossiped at once fits the pool')
 assert(PEER_TRANSACTIONS_BURST >= MAX_GOSSIP_BATCH_TRANSACTIONS, 'a peer may bring a whole batch')
 assert(ARCHIVE_PIECE_BYTES <= MAX_BLOCKS_ANSWER_BYTES, 'pieces are smaller than answers')
+
+/** How long a relay waits for each hop. All hops fit into the time that the asker gives one peer. */
+export const RELAY_HOP_MS = 800
+/** Maximum number of nodes that a relay asks besides the validators and the peers of its settings. */
+export const MAX_RELAY_STRANGERS = 16

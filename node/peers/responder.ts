@@ -41,16 +41,17 @@ import { leftOutAnswer } from './left-out-answer.ts'
 import { lightAnswer } from './light-answer.ts'
 import { MAX_BLOCKS_ANSWER_BYTES } from './limits.ts'
 import { offeredAnswer } from './offered-answer.ts'
+import { aroundAnswer, envelopesAnswer, type RelayDependencies } from './relay.ts'
 import { watchAnswer } from './watch-answer.ts'
 
-export interface ResponderDependencies extends Omit<CommonParts, 'logger' | 'onFailure'> {
+export interface ResponderDependencies extends Omit<CommonParts, 'logger' | 'onFailure'>, RelayDependencies {
   readonly store: ChainStore
   readonly ballots: BoardArchive
   readonly pool: Pool
   readonly agreement: Agreement
   readonly lastSigned: LastSigned
   readonly validatorSets: ValidatorSets
-  readonly sync: Pick<Sync, 'isCaughtUp'>
+  readonly sync: Pick<Sync, 'isCaughtUp' | 'nodes'>
   readonly envelopes: EnvelopeAnswers
   readonly diagnostics: () => Diagnostics
 }
@@ -65,9 +66,12 @@ export function answerRequests(dependencies: ResponderDependencies): void {
   const archive = createArchiveAnswers(dependencies)
   transport.handle('archive', (from, request, signal, host = from) => archive(request, signal, host))
   transport.handle('left-out', (_from, request, signal) => leftOutAnswer(request, dependencies, signal))
-  transport.handle('envelopes', async function* (from, request, signal, host = from) {
-    yield await dependencies.envelopes.answer(accepted(decodeEnvelopesRequest(request)), host, signal)
-  })
+  transport.handle(
+    'envelopes',
+    envelopesAnswer(dependencies, async function* (from, request, signal, host = from) {
+      yield await dependencies.envelopes.answer(accepted(decodeEnvelopesRequest(request)), host, signal)
+    }),
+  )
   transport.handle('light', (_from, request) =>
     lightAnswer(accepted(decodeLightRequest(request)), dependencies),
   )
@@ -164,6 +168,7 @@ function serveNode(dependencies: ResponderDependencies): void {
     const certificate = chain.head()?.certificate ?? new Uint8Array(0)
     yield encodeReached({ validator: self.index, signature, certificate })
   })
+  transport.handle('around', aroundAnswer(dependencies))
   transport.handle('diagnostics', async function* () {
     yield new TextEncoder().encode(JSON.stringify(reportForPeers(diagnostics())))
   })

@@ -35,6 +35,9 @@
  * - This validator resumes voting at height H + 1. It skips every round up to the last one in which any node
  *   has received a statement from it.
  *
+ * Peers relay the answers of validators that this node cannot reach (`../peers/relay.ts`). A relay can omit
+ * their statements, so a validator that goes first trusts it not to.
+ *
  * The only validator resumes in the same way, once it has the blocks of its live copies (`start-gate.ts`).
  */
 
@@ -46,12 +49,15 @@ import {
   verifyCertificate,
   verifyReached,
 } from '../../consensus/index.ts'
-import { listText, toHex } from '../../core/base/index.ts'
+import { listText, RecentMap, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import type { Genesis } from '../../core/ledger/index.ts'
 import {
   decodeReached,
+  decodeRelayed,
+  encodeAroundRequest,
   encodeReachedRequest,
+  MAX_RELAY_HOPS,
   NetworkError,
   type PeerName,
   type Transport,
@@ -61,6 +67,7 @@ import { PENALTY_BAD_STATEMENT } from '../agreement/limits.ts'
 import type { ValidatorSets } from '../agreement/validator-sets.ts'
 import type { Chain } from '../chain/chain.ts'
 import type { Logger } from '../log.ts'
+import { MAX_KNOWN_PEERS } from '../sync/limits.ts'
 import { afterSilence, type VotingStart } from './restored-home.ts'
 import { barrierAt, COMMIT_STEP } from './signed-slots.ts'
 
@@ -96,6 +103,8 @@ interface Dependencies {
   readonly logger: Logger
   /** Returns the last slot in which this key is known to have signed. */
   readonly lastSlot: () => SigningSlot | undefined
+  /** Called with this key's last statement at a validator that was asked through a relay. */
+  readonly onOwnVote: (bytes: Uint8Array) => void
   /** Whether the chain has stood still for so long that no twin seems to run. */
   readonly standsStill: () => boolean
   /** Unlocks the guards. */
@@ -108,6 +117,7 @@ export class Recovery {
   readonly #dependencies: Dependencies
   /** The highest height that each validator has reported, by the validator's public key in hexadecimal. */
   readonly #heights = new Map<string, number>()
+  readonly #asked = new RecentMap<true>(MAX_KNOWN_PEERS)
   #opening: Promise<void> | undefined
   /** Whether a peer has seen this validator vote at a height that no other validator has reached. */
   #isAhead = false
@@ -185,15 +195,34 @@ export class Recovery {
     if (this.#opening !== undefined) return
     const { transport, random, logger } = this.#dependencies
     const nonce = random(NONCE_BYTES)
+    const wasAsked = this.#asked.has(peer)
     try {
       for await (const chunk of transport.request(peer, 'reached', encodeReachedRequest({ nonce }), signal)) {
         if (!this.#take(chunk, nonce)) transport.penalise(peer, PENALTY_BAD_STATEMENT, 'a false height')
       }
+      if (wasAsked && this.#answered < this.#needed) await this.#askAround(peer, nonce, signal)
+      this.#asked.set(peer, true)
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error
       logger.debug('a peer did not tell its height', { peer, code: error.code })
     }
     if (this.#answered >= this.#needed) await this.#open()
+    else if (wasAsked && this.#mayWaitForRestored && !this.#hasToldOfOthers) {
+      this.#hasToldOfOthers = true
+      logger.warn('no vote yet: one more validator must tell its height', { advice: OTHERS_RESTORED })
+    }
+  }
+
+  /** Asks through a peer for validators that this node cannot reach. A false answer may not be its fault. */
+  async #askAround(peer: PeerName, nonce: Uint8Array, signal: AbortSignal): Promise<void> {
+    const { transport, onOwnVote } = this.#dependencies
+    const validator = this.#options.validatorSets.signer!.publicKey
+    const request = encodeAroundRequest({ nonce, validator, hops: MAX_RELAY_HOPS })
+    for await (const chunk of transport.request(peer, 'around', request, signal)) {
+      await transport.takeTurn?.(peer, 'answers', signal)
+      const relayed = decodeRelayed(chunk)
+      if (relayed.ok && this.#take(relayed.value.reached, nonce)) onOwnVote(relayed.value.statement)
+    }
   }
 
   #take(bytes: Uint8Array, nonce: Uint8Array): boolean {
@@ -217,15 +246,7 @@ export class Recovery {
     if (validatorSets.selfAt(height + 1)?.index === validator) return false
     if (!verifyReached({ validator, height, signature }, nonce, validators, networkId)) return false
     const key = toHex(validators.keys[validator]!)
-    const before = this.#heights.get(key)
-    this.#heights.set(key, Math.max(height, before ?? 0))
-    // Log a warning, once, if one answer is still missing by the time another validator answers for the
-    // second time. The missing validator may have been restored, too.
-    if (before !== undefined && this.#mayWaitForRestored && !this.#hasToldOfOthers) {
-      this.#hasToldOfOthers = true
-      const advice = OTHERS_RESTORED
-      this.#dependencies.logger.warn('no vote yet: one more validator must tell its height', { advice })
-    }
+    this.#heights.set(key, Math.max(height, this.#heights.get(key) ?? 0))
     return true
   }
 

@@ -41,7 +41,7 @@ interface Dependencies extends CommonParts {
   /** Undefined if the node has no trustee. */
   readonly decryptions: Decryptions | undefined
   readonly copies: LiveCopies
-  readonly agreement: Pick<Agreement, 'askForOwnVote' | 'ownVote' | 'locked' | 'unlocked'>
+  readonly agreement: Pick<Agreement, 'askForOwnVote' | 'hearOwnVote' | 'ownVote' | 'locked' | 'unlocked'>
   readonly random: Random
   /** Called when the node may begin to sign and decrypt, or must pause. */
   readonly onMayAct: (mayAct: boolean) => void
@@ -115,7 +115,7 @@ export class StartGate {
     if (this.#isOpen || this.copies().length === 0) return undefined
     const missing = this.#unconfirmed().filter((one) => one.hasOtherChain || one.silentMs >= COPY_PATIENCE_MS)
     const texts = missing.map(
-      ({ address, hasOtherChain }) => `${address} ${hasOtherChain ? 'has another chain' : 'does not answer'}`,
+      ({ peer, hasOtherChain }) => `${peer} ${hasOtherChain ? 'has another chain' : 'does not answer'}`,
     )
     if (missing.length > 0)
       return (
@@ -249,6 +249,7 @@ export class StartGate {
         const slots = [heard && slotOf(heard), guards.recordedSlot].filter((slot) => slot !== undefined)
         return slots.sort(compareSlots).at(-1)
       },
+      onOwnVote: (bytes) => agreement.hearOwnVote(bytes),
       standsStill: () => this.#standsStill(),
       open: (start) => this.#unlock(guards, start),
     })
@@ -284,6 +285,6 @@ export class StartGate {
 
   async #markTrustee(): Promise<void> {
     const { decryptions, clock, chain } = this.#dependencies
-    await decryptions?.markRestored(Math.max(clock.now(), chain.state().head.time))
+    await decryptions?.markRestored(Math.max(clock.wall?.() ?? 0, clock.now(), chain.state().head.time))
   }
 }

@@ -4,12 +4,20 @@ import { unwrap } from '../../core/base/index.ts'
 import { createBallot, recorded } from '../../core/election/index.ts'
 import { openEnvelopes, verifyEnvelopes, verifyShare } from '../../core/election/return-codes/index.ts'
 import type { PlanChange } from '../../core/ledger/index.ts'
-import { encodeEnvelopesRequest, NetworkError, type Transport } from '../../network/index.ts'
+import { encodeEnvelopesRequest, NetworkError, peerNameOf, type Transport } from '../../network/index.ts'
 import { MAX_OLDER_HOST_REQUESTS, MAX_OLDER_REQUESTS } from '../../node/trustee/limits.ts'
 import type { Sealer } from '../../node/trustee/sealer.ts'
 import { aRequest, aSignature, credentialOf } from '../support/ledger/changes.ts'
 import { aStrike, cast, secretOf, seededRandom } from '../support/ledger/ledger-builders.ts'
-import { electionAt, type NodeNetwork, nameOf, placeIn } from '../support/node/node-network.ts'
+import {
+  aDisk,
+  aNodeNetwork,
+  electionAt,
+  leastHeight,
+  type NodeNetwork,
+  nameOf,
+  placeIn,
+} from '../support/node/node-network.ts'
 import { aNewestNetwork, anElectionWithReturnCodes } from '../support/node/return-codes.ts'
 import { createInlineSealer } from '../support/trustees/inline-sealer.ts'
 
@@ -88,6 +96,28 @@ async function aClient({ hub }: NodeNetwork, name: string): Promise<Transport> {
   await transport.start()
   return transport
 }
+
+describe('a sentry', () => {
+  it('takes ballots and gives the return codes of the validator that has published its address', async () => {
+    const [hidden, sentry] = [peerNameOf(new Uint8Array(32).fill(1)), ALL.length]
+    const published = ['7000', '443/https'].map((port) => `/dns/vote.example/tcp/${port}/p2p/${hidden}`)
+    const network = aNodeNetwork(4, undefined, undefined, { addresses: { [nameOf(3)]: published } })
+    for (const other of ['device', ...ALL.map(nameOf)]) network.hub.cut(hidden, other)
+    for (const index of [0, 1, 2]) await network.start(index)
+    await network.start(3, { transport: network.hub.transport(hidden) })
+    await network.start(sentry, aDisk(), { keys: {}, pages: { address: 'https://vote.example' } })
+    await network.runUntil(() => leastHeight(network) > 0, 10_000, 'the first block')
+    const { aBallotFor, untilAll, ask } = await aScene(network)
+    const ballot = aBallotFor(0, YES)
+    assert.equal(await network.submit(sentry, ballot.transaction), 'accepted')
+    await untilAll(({ ballots }) => ballots > 0)
+    assert.ok(await ballot.isConfirmedBy([0, 1, sentry]))
+    const crowd = await Promise.all(Array.from({ length: 8 }, () => ask(sentry, 0)))
+    assert.ok(crowd.every((answer) => answer instanceof Uint8Array))
+    assert.match(`${await ask(sentry, 1)}`, /no ballot of this credential counts/)
+    await network.stopAll()
+  })
+})
 
 describe('the trustees of an election with return codes', () => {
   let network: NodeNetwork

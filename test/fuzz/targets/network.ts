@@ -142,6 +142,32 @@ export function gossip(): readonly Target[] {
     ),
     ofBytes(
       {
+        name: 'request for the heights of neighbours',
+        covers: 'network/messages/blocks.ts decodeAroundRequest',
+        form: 'bytes',
+        samples: [
+          network.encodeAroundRequest({
+            nonce: new Uint8Array(32).fill(7),
+            validator: new Uint8Array(32),
+            hops: 2,
+          }),
+        ],
+      },
+      network.decodeAroundRequest,
+      network.encodeAroundRequest,
+    ),
+    ofBytes(
+      {
+        name: 'relayed height',
+        covers: 'network/messages/blocks.ts decodeRelayed',
+        form: 'bytes',
+        samples: [network.encodeRelayed({ reached: Uint8Array.of(1, 2), statement: Uint8Array.of(3) })],
+      },
+      network.decodeRelayed,
+      network.encodeRelayed,
+    ),
+    ofBytes(
+      {
         name: 'pulse',
         covers: 'network/messages/pulse.ts decodePulse',
         form: 'bytes',

@@ -95,6 +95,8 @@ export function aGenesis(
     /** Default: the newest. A test names a version only if it is about that version. */
     readonly protocolVersion?: number
     readonly heartbeatMs?: number
+    /** The validators' published addresses, by name. */
+    readonly addresses?: Readonly<Record<string, readonly string[]>>
   } = {},
 ): Genesis {
   const { protocolVersion = NEWEST_VERSION } = options
@@ -107,7 +109,7 @@ export function aGenesis(
     time: GENESIS_TIME,
     validators: names('validator', options.validators ?? 2).map((name) => ({
       ...party(name),
-      addresses: [],
+      addresses: options.addresses?.[name] ?? [],
     })),
     administrators: names('administrator', options.administrators ?? 1).map(party),
     registrars: names('registrar', options.registrars ?? 3).map(party),

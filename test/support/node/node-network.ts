@@ -169,6 +169,7 @@ export function aNodeNetwork(
     readonly protocolVersion?: number
     readonly heartbeatMs?: number
     readonly administrators?: number
+    readonly addresses?: Readonly<Record<string, readonly string[]>>
   } = {},
   common: Partial<NodeOptions> = {},
 ): NodeNetwork {

@@ -71,7 +71,7 @@ describe('the journal after a kill', () => {
     const note = async (what: string): Promise<void> => void calls.push(what)
     const journal = await openJournal('home/journal', {
       prepare: () => note('prepare'),
-      remove: () => note('prepare'),
+      remove: () => note('remove'),
       read: async () => {
         await note('read')
         return journalFile(4, [[record(1)]])

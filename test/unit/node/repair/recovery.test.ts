@@ -60,6 +60,7 @@ async function aScene({ goesFirst = false, lastHeard }: Circumstances = {}): Pro
       random: seededRandom('nonces'),
       logger: SILENT,
       lastSlot: () => lastHeard && slotOf(lastHeard.statement),
+      onOwnVote: () => {},
       standsStill: () => true,
       open: async (beginning) => {
         opened.push(beginning.recorded.slot.height)

@@ -3,7 +3,7 @@
  * sockets.
  */
 import { strict as assert } from 'node:assert'
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
@@ -162,6 +162,45 @@ describe('an operator who has lost a machine', () => {
             await vote(town, election, 2)
             await untilHeight(copy, height + 1)
           })
+        })
+      } finally {
+        await town.close()
+      }
+    }))
+
+  it('rolls the only validator back, which takes its blocks from the live copy or waits for consent', () =>
+    inTemporaryDirectory(async (directory) => {
+      const town = await aTownHere(join(directory, 'town'), 1)
+      const [home, copy, snapshot] = [
+        town.homes[0] ?? '',
+        join(directory, 'copy'),
+        join(directory, 'snapshot'),
+      ]
+      const listen = `/ip4/127.0.0.1/tcp/${await reservePorts(1)}`
+      const consent = `repair --home ${home} --without-copy --yes`
+      const copyGrows = async (): Promise<void> => untilHeight(copy, (await statusOf(copy)).height + 3)
+      try {
+        await during(
+          `start --observe --home ${copy} --genesis ${town.genesis} --listen ${listen}`,
+          async () => {
+            await town.kill(0)
+            const peer = readFileSync(join(copy, 'peer-id'), 'utf8').trim()
+            edit(home, /^peers: \[\]/m, `peers: [${listen}/p2p/${peer}]`)
+            cpSync(home, snapshot, { recursive: true })
+            await during(`start --home ${home}`, async () =>
+              untilHeight(copy, (await statusOf(home)).height + 3),
+            )
+            rmSync(home, { recursive: true })
+            cpSync(snapshot, home, { recursive: true })
+            assert.match((await ask(`repair --home ${home}`)).advice, /has blocks up to.*from its live copy/s)
+            await during(`start --home ${home}`, copyGrows)
+          },
+        )
+        assert.equal((await run(consent)).error?.code, 'usage')
+        await during(`start --home ${home}`, async () => {
+          const { height } = await statusOf(home)
+          await until('it takes the consent', async () => (await run(consent)).ok || undefined)
+          await untilHeight(home, height + 2)
         })
       } finally {
         await town.close()

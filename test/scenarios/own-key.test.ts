@@ -1,6 +1,6 @@
 /**
  * One key on two machines, and homes out of backups (T31): whoever learns of it stops before it contradicts
- * itself.
+ * itself. These nodes have no `HomeGuards`, so they cannot recover; those of `rolled-back.test.ts` can.
  */
 import { strict as assert } from 'node:assert'
 import { decodeMessage, encodeMessage, type Statement, statementBytes } from '../../consensus/index.ts'
@@ -154,18 +154,6 @@ describe('T31 a copied key', () => {
     await network.stopAll()
   })
 
-  it('T31 a home out of a backup says nothing and stops', async () => {
-    const { network, home, checker, transport } = await aStage()
-    const backup = await home.copy()
-    await goOn(network, 3)
-    await network.stop(VICTIM)
-    const restored = transport(nameOf(VICTIM))
-    await expectRefusal(network, await backup.open(), restored)
-    assert.equal(restored.said(), 0)
-    assert.deepEqual(checker.contradictions, [])
-    await network.stopAll()
-  })
-
   it('T31 a last-signed record out of a backup is held against the certificates in the database', async () => {
     const { network, home, transport } = await aStage()
     const backup = await home.copy()
@@ -271,16 +259,6 @@ describe('T31 a copied key', () => {
     for (let index = 0; index < 4; index++) await network.start(index)
     await network.runUntil(() => leastHeight(network) >= 2, 20_000, 'two blocks')
     for (const { failures } of network.running.values()) assert.deepEqual(failures, [])
-    await network.stopAll()
-  })
-
-  it('T31 an empty home with a key that has voted stops', async () => {
-    const { network, checker, transport } = await aStage()
-    await network.stop(VICTIM)
-    const fresh = transport(nameOf(VICTIM))
-    await expectRefusal(network, aDisk(), fresh)
-    assert.equal(fresh.said(), 0)
-    assert.deepEqual(checker.contradictions, [])
     await network.stopAll()
   })
 })

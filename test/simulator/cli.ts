@@ -6,7 +6,7 @@ import { ADVERSARIES } from './adversaries/index.ts'
 import { TRICKS } from './elections/tricks/index.ts'
 import { runPlanted } from './planted/run.ts'
 import { PROFILES } from './profiles.ts'
-import { ELECTIONS, NETWORKS, type Simulation } from './simulations.ts'
+import { NETWORKS, SIMULATIONS, type Simulation } from './simulations.ts'
 import { type Judged, work } from './workers.ts'
 
 /** Where text goes. */
@@ -30,6 +30,7 @@ A seed decides everything about a run: how many validators, which faults and adv
 gives the same run, on every machine, to the last byte of its trace.
 
   --elections        whole elections whose parties cheat, in place of networks
+  --rollbacks        a node's disk is put back to an earlier moment of an election
   --seeds N          so many seeds (${DEFAULT_SEEDS})
   --from F           beginning with this one (1)
   --seed S           this one alone
@@ -96,7 +97,7 @@ interface Options {
 
 function parse(words: readonly string[]): Options {
   const { values, positionals } = parsed(words)
-  const simulation: Simulation = values.elections === true ? ELECTIONS : NETWORKS
+  const simulation: Simulation = SIMULATIONS.find(({ name }) => name in values) ?? NETWORKS
   const { bugs, profiles } = simulation
   const isPlanted = values.planted === true
   const [name, ...others] = positionals
@@ -135,6 +136,7 @@ function parsed(words: readonly string[]) {
       allowPositionals: true,
       options: {
         elections: { type: 'boolean' },
+        rollbacks: { type: 'boolean' },
         seeds: { type: 'string' },
         from: { type: 'string' },
         seed: { type: 'string' },

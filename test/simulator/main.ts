@@ -2,10 +2,10 @@
  * `npm run simulate`: see cli.ts. A process that was started to run seeds for another one does that instead.
  */
 import { main } from './cli.ts'
-import { ELECTIONS, NETWORKS } from './simulations.ts'
+import { SIMULATIONS } from './simulations.ts'
 import { beWorker, WORKER_ARGUMENT } from './workers.ts'
 
 const words = process.argv.slice(2)
 if (words[0] === WORKER_ARGUMENT && process.send !== undefined)
-  beWorker(words[1] === ELECTIONS.name ? ELECTIONS : NETWORKS)
+  beWorker(SIMULATIONS.find(({ name }) => name === words[1])!)
 else process.exitCode = await main(words, { stdout: process.stdout, stderr: process.stderr })

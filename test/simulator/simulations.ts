@@ -1,4 +1,4 @@
-/** The two simulations that the command runs: networks under faults, and elections under attack. */
+/** The simulations that the command runs: networks under faults, elections under attack, and old disks. */
 import { ADVERSARIES } from './adversaries/index.ts'
 import { CHECKERS } from './checkers/index.ts'
 import { CHECKERS as ELECTION_CHECKERS } from './elections/checkers/index.ts'
@@ -11,6 +11,7 @@ import { PLANTED } from './planted/index.ts'
 import type { Suite } from './planted/types.ts'
 import { profileNames } from './profiles.ts'
 import { report, reportText } from './report.ts'
+import { ROLLBACKS } from './rollbacks/simulation.ts'
 import { type Outcome, run } from './run.ts'
 import type { Judged, Runner, Task } from './workers.ts'
 import { createTally } from './world/tally.ts'
@@ -60,6 +61,8 @@ export const ELECTIONS: Simulation<ElectionOutcome> = {
     return { data, text: electionsReportText(data) }
   },
 }
+
+export const SIMULATIONS: readonly Simulation[] = [NETWORKS, ELECTIONS, ROLLBACKS]
 
 /** What is known of a run whose process was lost. */
 function lost({ seed, profile }: Task, detail: string): Outcome {

@@ -8,6 +8,7 @@ import { PLANTED_IN_ELECTIONS } from '../../../simulator/elections/planted/index
 import { copyWith, edited } from '../../../simulator/planted/copy.ts'
 import { PLANTED } from '../../../simulator/planted/index.ts'
 import { runPlanted, verdictOn } from '../../../simulator/planted/run.ts'
+import { ROLLBACKS } from '../../../simulator/rollbacks/simulation.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { ROOT, SOURCE_FOLDERS } from '../../../support/source/source-files.ts'
 
@@ -19,7 +20,7 @@ function after(edits: (typeof PLANTED)[number]['edits'], file: string): string {
 }
 
 describe('the planted bugs', () => {
-  for (const { name, edits } of [...PLANTED, ...PLANTED_IN_ELECTIONS])
+  for (const { name, edits } of [...PLANTED, ...PLANTED_IN_ELECTIONS, ...ROLLBACKS.bugs])
     it(`can be planted in today's sources: ${name}`, () => {
       for (const { file } of edits) {
         assert.ok(

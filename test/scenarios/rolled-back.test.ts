@@ -1,0 +1,133 @@
+/** Machines that start with an old disk, beside a twin, or behind a sentry. */
+import { strict as assert } from 'node:assert'
+import { openDecryptions } from '../../node/home/trustee-decryptions.ts'
+import { Consent } from '../../node/repair/consent.ts'
+import { createDice } from '../simulator/dice.ts'
+import { withRemembered } from '../simulator/elections/world/remembered.ts'
+import { PROFILES, runRollback } from '../simulator/rollbacks/run.ts'
+import { addressOf, aWorld, HOME, Machine, type World } from '../simulator/rollbacks/world.ts'
+
+/** Runs a test in a network with an open election. `second` is the live copy if `n` is 1. */
+function inWorld(n: number, test: (world: World, first: Machine, second: Machine) => Promise<void>) {
+  return () =>
+    withRemembered(async () => {
+      const world = await aWorld(n, { dice: createDice('scenario') })
+      await test(world, world.machines[0]!, world.machines[1]!)
+      assert.deepEqual(world.checkers.violations, [])
+    })
+}
+
+const waitingOf = ({ node }: Machine): string => node?.diagnostics().waiting ?? ''
+
+async function reasonsOf({ files }: Machine): Promise<readonly string[]> {
+  return (await openDecryptions(HOME, files).waiting()).map(({ reason }) => reason)
+}
+
+describe('T31 a node whose disk was put back', () => {
+  for (const [seed, profile] of PROFILES.entries())
+    it(`returns with one chain and one tally: ${profile}`, async () => {
+      const { violations } = await runRollback({ seed })
+      assert.deepEqual(violations, [], `npm run simulate -- --rollbacks --seed ${seed}`)
+    })
+
+  for (const [checker, profile] of [
+    ['one-chain', 'copy-late'],
+    ['one-tally', 'copy-lost'],
+    ['return', 'four'],
+  ])
+    it(`would fail the check ${checker} if it trusted its disk`, async () => {
+      for (let seed = 1; seed <= 30; seed++) {
+        const { violations } = await runRollback({ seed, profile, isTrusting: true })
+        if (violations.some((one) => one.checker === checker)) return
+      }
+      assert.fail('no seed convicts it')
+    })
+
+  for (const n of [1, 2, 4])
+    it(
+      `stops for good, without a vote, beside a running twin: ${n} validators`,
+      inWorld(n, async (world, original) => {
+        const twin = new Machine(world, 'twin', 0)
+        twin.writes = [...original.writes]
+        twin.peers = original.peers
+        await world.run(2000)
+        twin.start()
+        await world.until(() => twin.failure !== undefined)
+        assert.match(`${twin.failure}`, /keep only one of them/)
+        assert.deepEqual([original.failure, world.checkers.votes.contradictions], [undefined, []])
+        original.kill()
+        twin.start()
+        await world.until(() => twin.failure !== undefined)
+        assert.match(`${twin.failure}`, /an earlier run/)
+      }),
+    )
+
+  it(
+    'returns through its sentry, although another validator is behind a sentry, too',
+    inWorld(4, async (world, first, second) => {
+      const snapshot = [...first.writes]
+      const sentries = ['first sentry', 'second sentry'].map((name) => new Machine(world, name))
+      for (const [index, hidden] of [first, second].entries()) {
+        const sentry = sentries[index]!
+        for (const other of [...world.machines, ...sentries])
+          if (other !== sentry) world.hub.cut(hidden.peer, other.peer)
+        sentry.peers = [addressOf(sentries[1 - index]!)]
+        sentry.start()
+      }
+      await world.run(4000)
+      first.kill()
+      first.writes = snapshot
+      first.start()
+      const { highest } = world.checkers
+      await world.until(() => (second.node!.vitals().validators[0]!.lastHeard?.height ?? 0) > highest + 1)
+    }),
+  )
+})
+
+describe('T22 the only validator, whose live copy is off', () => {
+  it(
+    'makes blocks, but decrypts only once the copy has them',
+    inWorld(1, async (world, validator, copy) => {
+      copy.kill()
+      await world.run(25_000)
+      assert.deepEqual(await reasonsOf(validator), ['no-copy'])
+      copy.start()
+      await world.until(() => validator.election?.phase === 'tallied')
+    }),
+  )
+
+  it(
+    'needs a new consent at each start, also if its disk has an old one',
+    inWorld(1, async (world, validator, copy) => {
+      copy.kill()
+      const { height } = validator
+      validator.start()
+      await world.until(() => waitingOf(validator).endsWith('--without-copy'))
+      const consent = new Consent(HOME, validator.files)
+      await consent.give((await consent.loadWait())!)
+      const snapshot = [...validator.writes]
+      await world.until(() => validator.height > height)
+      assert.ok(await openDecryptions(HOME, validator.files).restoredAt())
+      validator.kill()
+      validator.writes = snapshot
+      validator.start()
+      await world.run(60_000)
+      assert.equal(validator.height, height)
+    }),
+  )
+
+  it(
+    'asks before it decrypts, if the operator has taken the awaited copy out of the settings',
+    inWorld(1, async (world, validator, copy) => {
+      copy.kill()
+      await world.run(7000)
+      validator.start()
+      await world.run(1000)
+      validator.kill()
+      validator.peers = []
+      validator.start()
+      await world.run(6000)
+      assert.deepEqual(await reasonsOf(validator), ['restored'])
+    }),
+  )
+})

@@ -1,0 +1,246 @@
+/** Lets the town's two honest registrars act through the office's plans, as the commands and the desk do. */
+import { type AnyPlan, planChange, signChange } from '../../apps/office/changes/plan.ts'
+import { contestsOf, planDeclaration } from '../../apps/office/ending/declaration.ts'
+import { planRelease, readOriginals } from '../../apps/office/ending/release.ts'
+import { planSuccession, readDecisions } from '../../apps/office/ending/succession.ts'
+import { isFailure } from '../../apps/office/error.ts'
+import type { Connection } from '../../apps/office/network.ts'
+import { openSession, type Session } from '../../apps/office/offices.ts'
+import { type Approved, approve, hashOfPlan, type Plan } from '../../apps/office/plan.ts'
+import { planTotals, signTotals } from '../../apps/office/records/paper-count.ts'
+import { singleRegister } from '../../apps/office/spares/added.ts'
+import { paperVotersOf } from '../../apps/office/spares/carried-strikes.ts'
+import { planVoterChange } from '../../apps/office/spares/plan.ts'
+import { planRolls, signRolls } from '../../apps/office/voters/roll-signing.ts'
+import { planStrikes, requireAllStruck, signStrikes } from '../../apps/office/voters/strike.ts'
+import { planUnstrike } from '../../apps/office/voters/unstrike.ts'
+import { loadVoterRegister } from '../../apps/office/voters/voter-register.ts'
+import { type ElectionRecord, type PaperTotals, pilesOf, seatOf } from '../../core/ledger/index.ts'
+import { aChange, changeOffices } from '../support/ledger/governance-builders.ts'
+import { keyOf, privateKeyOf } from '../support/ledger/ledger-builders.ts'
+import { CHOICES, type Contest, type Person, sums, type Vote } from './people.ts'
+import { credentialOf, marksOf, type Place, type Ward } from './ward.ts'
+
+export interface Office extends Place {
+  readonly connection: Connection
+  /** Writes a line into the story of the seed. */
+  readonly tell: (line: string) => void
+  /** Runs before each signature, so that others can interfere. */
+  readonly meanwhile: () => void
+}
+
+const REASON = 'The board has decided so'
+const REPORTER = { progress: () => {}, warn: () => {}, signal: () => new AbortController().signal }
+
+/** Each act returns whether psephos took the signatures. */
+export class Clerks {
+  readonly #office: Office
+  readonly #sessions = new Map<string, Session>()
+  #names: readonly string[] = ['registrar 1', 'registrar 2']
+
+  constructor(office: Office) {
+    this.#office = office
+  }
+
+  async #session(name: string): Promise<Session> {
+    const key = { office: 'registrar', privateKey: privateKeyOf(name), path: name } as const
+    const session =
+      this.#sessions.get(name) ??
+      (await openSession(this.#office.connection, key, { timeoutS: 0, reporter: REPORTER }))
+    this.#sessions.set(name, session)
+    return session
+  }
+
+  async #each(
+    act: string,
+    sign: (session: Session, index: number) => Promise<unknown>,
+    names = this.#names,
+  ): Promise<boolean> {
+    const { tell, meanwhile } = this.#office
+    try {
+      for (const [index, name] of names.entries()) {
+        meanwhile()
+        await sign(await this.#session(name), index)
+      }
+      tell(`The clerks ${act}.`)
+      return true
+    } catch (error) {
+      if (!isFailure(error)) throw error
+      tell(`The clerks cannot ${act}: ${error.message}`)
+      return false
+    }
+  }
+
+  #request(
+    act: string,
+    plan: (session: Session) => AnyPlan | Promise<AnyPlan>,
+    names?: readonly string[],
+  ): Promise<boolean> {
+    return this.#each(act, async (session) => signChange(approved(await plan(session)), session), names)
+  }
+
+  #records(wards: readonly Ward[]): readonly ElectionRecord[] {
+    return wards.map(({ uuid }) => this.#office.network.record(uuid))
+  }
+
+  async strike(ward: Ward, people: readonly Person[]): Promise<void> {
+    if (people.length === 0) return
+    const isSigned = await this.#each(`strike off ${namesOf(ward, people)}`, async (session) => {
+      const boxes = [{ read: await session.client.election(ward.uuid) }]
+      const plan = await planStrikes(session, boxes, linesOf(ward, people))
+      requireAllStruck(await signStrikes(approved(plan), session))
+    })
+    if (isSigned) for (const person of people) ward.struck.add(person)
+  }
+
+  async takeBack(ward: Ward, people: readonly Person[]): Promise<void> {
+    if (people.length === 0) return
+    const isSigned = await this.#request(
+      `take back the strikes of ${namesOf(ward, people)}`,
+      async (session) => {
+        const boxes = [{ read: await session.client.election(ward.uuid) }]
+        return planUnstrike(session, boxes, linesOf(ward, people), session.key, { reason: REASON })
+      },
+    )
+    if (isSigned) for (const person of people) ward.struck.delete(person)
+  }
+
+  /** Replaces or removes a code. `signers` are the places of the clerks who sign now. */
+  async revoke(ward: Ward, person: Person, kind: 'replace' | 'remove', signers = [0, 1]): Promise<boolean> {
+    let spare: number | undefined
+    const plan = async ({ client, key }: Session): Promise<AnyPlan> => {
+      const register = await loadVoterRegister(singleRegister(this.#records([ward])[0]!, ward.codes.register))
+      const planned = await planVoterChange(client, register, { kind, person, reason: REASON }, key)
+      spare = planned.spare
+      return planned
+    }
+    const names = signers.map((index) => this.#names[index]!)
+    const isSigned = await this.#request(`${kind} the code of ${namesOf(ward, [person])}`, plan, names)
+    if (isSigned && spare !== undefined && signers.includes(1)) ward.letters.set(person, spare)
+    return isSigned
+  }
+
+  async stateTotals(ward: Ward, votes: readonly Vote[]): Promise<void> {
+    const { network, setting } = this.#office
+    const totals = totalsOf(setting.contest, votes)
+    const isSigned = await this.#each(`state ${votes.length} paper ballots in ${ward.uuid}`, (session) => {
+      const plan = planTotals(network.record(ward.uuid), session.key.publicKey, totals, network.time)
+      return signTotals(approved(plan), session)
+    })
+    if (isSigned) ward.stated = votes
+  }
+
+  async #planRelease(wards: readonly Ward[], { client, key }: Session): Promise<AnyPlan> {
+    const records = this.#records(wards)
+    return planRelease(records, key, { originals: await readOriginals(client, records) })
+  }
+
+  /** Looks at the plan of the release, and says whether it shows a problem. */
+  async doubtRelease(wards: readonly Ward[]): Promise<boolean> {
+    let problems: readonly unknown[] = []
+    const look = async (session: Session): Promise<void> => {
+      problems = (await this.#planRelease(wards, session)).problems
+    }
+    await this.#each('look at the release', look, this.#names.slice(0, 1))
+    return problems.length > 0
+  }
+
+  release(wards: readonly Ward[]): Promise<boolean> {
+    return this.#request('release the count', (session) => this.#planRelease(wards, session))
+  }
+
+  /** Cancels elections, or voids their result. */
+  cancel(wards: readonly Ward[]): Promise<boolean> {
+    return this.#request(`cancel ${wards.map(({ uuid }) => uuid).join(', ')}`, ({ key }) =>
+      planChange(this.#records(wards), { kind: 'cancel' }, REASON, key),
+    )
+  }
+
+  /** Publishes and signs the roll of a corrected copy. */
+  signCopy(copy: Ward): Promise<boolean> {
+    const { roll, register, voters } = copy.codes
+    return this.#each(`sign the roll of the copy ${copy.uuid}`, async (session, index) => {
+      const input = {
+        list: { path: 'voters.csv', voters, otherColumns: [] },
+        register: [register],
+        oldRegister: copy.original!.codes.register,
+        registrar: session.key.publicKey,
+        publishes: index === 0,
+      }
+      await signRolls(approved(await planRolls(session.client, copy.uuid, roll, input, REPORTER)), session)
+    })
+  }
+
+  /** Strikes off in a copy the people whom psephos finds to be struck off in its original. */
+  async carry(copy: Ward): Promise<void> {
+    const original = copy.original!
+    const files = { register: copy.codes.register, oldRegister: original.codes.register }
+    const isSigned = await this.#each(`carry the strikes over to ${copy.uuid}`, async (session) => {
+      const read = await session.client.election(copy.uuid)
+      const { voters } = await paperVotersOf(session.client, read.record, files)
+      if (voters.length > 0)
+        await signStrikes(approved(await planStrikes(session, [{ read }], voters)), session)
+    })
+    if (isSigned) for (const person of original.struck) copy.struck.add(person)
+  }
+
+  /** Returns the answers between which the declaration needs a lot, once any difference is accepted. */
+  tiedAnswers(wards: readonly Ward[]): readonly number[] {
+    const all = this.#records(wards)
+    return contestsOf({ all, isPoll: wards.length > 1 }, {}, all)[0]?.ties[0]?.answers ?? []
+  }
+
+  declare(wards: readonly Ward[], order: readonly number[], acceptsDifference: boolean): Promise<boolean> {
+    const lots = order.length === 0 ? {} : { [wards[0]!.uuid]: [{ question: 0, order }] }
+    return this.#request('declare the result', ({ key }) =>
+      planDeclaration({ all: this.#records(wards), isPoll: wards.length > 1 }, key, {
+        lots,
+        acceptsDifference,
+        reason: REASON,
+      }),
+    )
+  }
+
+  /** The second clerk loses the key. The validators admit a new one, and remove a cheat who signs nothing. */
+  async replaceKey(wards: readonly Ward[]): Promise<boolean> {
+    const { network, setting } = this.#office
+    const [leaving, joining] = ['registrar 2', 'registrar 4']
+    const cheat = setting.hasCheat ? [aChange('registrar', { leaving: 'registrar 3' })] : []
+    changeOffices(network.chain, aChange('registrar', { leaving, joining }), ...cheat)
+    this.#names = ['registrar 1', joining]
+    const seat = { office: 'registrar', leaving: keyOf(leaving), joining: keyOf(joining) } as const
+    await this.#request(
+      'seat a successor',
+      async (session) =>
+        planSuccession(this.#records(wards), seat, await readDecisions(session), session.key),
+      setting.registrars === 3 && !setting.hasCheat ? ['registrar 1', 'registrar 3'] : ['registrar 1'],
+    )
+    return this.#records(wards).every((record) => seatOf(record, seat.joining) >= 0)
+  }
+}
+
+function approved<P extends Plan>(plan: P): Approved<P> {
+  return approve(plan, hashOfPlan(plan))
+}
+
+function linesOf(ward: Ward, people: readonly Person[]) {
+  return people.map((person) => ({ name: person.name, credential: credentialOf(ward, person) }))
+}
+
+function namesOf({ uuid }: Ward, people: readonly Person[]): string {
+  return `${people.map(({ name }) => name).join(', ')} in ${uuid}`
+}
+
+export function totalsOf(contest: Contest, votes: readonly Vote[]): PaperTotals {
+  const isRanked = contest === 'ranking'
+  const piles = pilesOf(votes.map(({ choice }) => ({ numbers: marksOf(contest, choice), count: 1 })))
+  return {
+    ballots: votes.length,
+    counts: [isRanked ? [] : sums(votes, CHOICES[contest].flat()).map(BigInt)],
+    details: {
+      weight: BigInt(votes.reduce((sum, { weight }) => sum + weight, 0)),
+      invalid: [0n],
+      numbers: [isRanked ? piles : []],
+    },
+  }
+}

@@ -1,0 +1,44 @@
+import { strict as assert } from 'node:assert'
+import { withRemembered } from '../simulator/elections/world/remembered.ts'
+import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { type Run, runTown } from './town.ts'
+
+function runAll(seeds: readonly number[], hasOldRules: boolean): Promise<readonly Run[]> {
+  return inTemporaryDirectory(async (folder) => {
+    const runs: Run[] = []
+    for (const seed of seeds) runs.push(await withRemembered(() => runTown(seed, hasOldRules, folder)))
+    return runs
+  })
+}
+
+describe('a town whose clerks make mistakes', () => {
+  it('gets the verdict of its people, or learns why there is none', async () => {
+    const seeds = Array.from({ length: 40 }, (_, i) => i + 1)
+    const runs = await runAll(seeds, false)
+    const faults = runs.flatMap(({ isFault, end }, i) =>
+      isFault ? `${end}: npm run town -- --seed ${i + 1}` : [],
+    )
+    assert.deepEqual(faults, [])
+    for (const way of ['right, despite uncertain ballots', 'withheld, then accepted', 'withheld, voided'])
+      assert.ok(
+        runs.some(({ end }) => end.startsWith(way)),
+        `no seed ends as "${way}"`,
+      )
+  })
+
+  it('shows that a late list, a copy and a small ward each spoil a result without reconciliation', async () => {
+    const seeds = [839, 1546, 1]
+    assert.deepEqual(
+      (await runAll(seeds, true)).map(({ end, town }) => [end, ...town.events]),
+      [
+        ['wrong verdict', 'a late list', 'slow clerks'],
+        ['wrong verdict', 'a corrected paper', 'paper ballots that a copy keeps'],
+        ['lost votes: a ward has no result'],
+      ],
+    )
+    assert.deepEqual(
+      (await runAll(seeds, false)).map(({ isFault }) => isFault),
+      [false, false, false],
+    )
+  })
+})

@@ -28,6 +28,7 @@ import type { Agreement } from './agreement/agreement.ts'
 import type { Chain } from './chain/chain.ts'
 import type { ProtocolStanding, UpgradeWatch } from './chain/protocol-upgrade.ts'
 import { type Check, checksOf } from './health/checks.ts'
+import { type CopyReport, copyReport } from './health/copies.ts'
 import type { Faults } from './health/faults.ts'
 import type { PastHeight, PastHeights } from './health/heights.ts'
 import { MAX_TASKS_OF_A_KIND, MAX_WAITING_ELECTIONS } from './health/limits.ts'
@@ -145,6 +146,10 @@ export interface Diagnostics {
   readonly situations: readonly Situation[]
   /** The faults of ports, log and clock that the node outlives. Older releases report none. */
   readonly faults?: Faults
+  /** The live copies, if this node is the only validator. Older releases report none. */
+  readonly liveCopies?: readonly CopyReport[]
+  /** Whether the validator signs nothing until a live copy answers or the operator consents. */
+  readonly awaitsConsent?: boolean
   /** The transactions that wait for a block, their bytes, and those that are being verified. */
   readonly pool: { readonly transactions: number; readonly bytes: number; readonly verifying: number }
   /** The number of elections in each phase. */
@@ -252,6 +257,8 @@ export function diagnose(sources: Sources): Diagnostics {
     checks: checksOf(vitals),
     situations,
     faults: vitals.faults,
+    liveCopies: recovery.copies().map((copy) => copyReport(copy, vitals)),
+    awaitsConsent: recovery.awaitsConsent,
     pool: { transactions: pool.size, bytes: pool.bytes, verifying: pool.verifying },
     ...electionsReport(records),
     waitingElections,

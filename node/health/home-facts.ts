@@ -3,6 +3,7 @@ import { stat } from 'node:fs/promises'
 import { checkpointPath } from '../home/checkpoint.ts'
 import { homeKeyFiles, type PublicHome } from '../home/home.ts'
 import { chosenBackupFolder, loadNote } from '../home/notes.ts'
+import { serviceCommands } from '../home/service.ts'
 import { openDecryptions, type WaitingDecryption } from '../home/trustee-decryptions.ts'
 import { MAX_TASKS_OF_A_KIND } from './limits.ts'
 import type { HomeFacts } from './tasks.ts'
@@ -23,7 +24,18 @@ export async function loadHomeFacts({
     genesis.practice === true ? undefined : lastChangeIn(directory),
     hasCertificate ? loadNote(directory, 'certificate') : undefined,
   ])
-  return { directory, name: settings.name, peerId, waiting, backup, backupFolder, changedAt, certificate }
+  const { stop } = serviceCommands(directory)
+  return {
+    directory,
+    name: settings.name,
+    stop,
+    peerId,
+    waiting,
+    backup,
+    backupFolder,
+    changedAt,
+    certificate,
+  }
 }
 
 /** Lists the decryptions that wait for the operator. A stopped trustee still lists those that are allowed. */

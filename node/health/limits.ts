@@ -71,6 +71,8 @@ const DAY_MS = 24 * HOUR_MS
 
 /** How long a passing fault stays a task. It must outlast the wait of the alert `PsephosTask`. */
 export const FAULT_MEMORY_MS: number = HOUR_MS
+/** How long a live copy may be silent, or lack the last block. It is asked every two seconds. */
+export const COPY_DELAY_MS = 20_000
 /** How long a jump of the clock must show. One reading is wrong if the process pauses in the middle of it. */
 export const MIN_JUMP_DURATION_MS = 500
 

@@ -30,6 +30,7 @@ export const TASK_CODES = [
   'port',
   'certificate',
   'backup',
+  'copy',
   'recovery',
   'release',
   'motion',
@@ -56,6 +57,8 @@ export interface HomeFacts {
   readonly directory: string
   readonly name: string
   readonly peerId?: string | undefined
+  /** The command that stops the node, if psephos knows how it is run. */
+  readonly stop?: string | undefined
   readonly waiting: readonly Pick<WaitingDecryption, 'election' | 'name' | 'kind' | 'reason'>[]
   readonly backup?: Notes['backup'] | undefined
   /** The folder for backups that `psephos setup` was given. */
@@ -77,6 +80,8 @@ export type NodeFacts = Pick<
   | 'situations'
   | 'validators'
   | 'faults'
+  | 'liveCopies'
+  | 'awaitsConsent'
 >
 
 interface Facts {
@@ -99,6 +104,7 @@ const RULES: Readonly<Record<TaskCode, Rule>> = {
   port: portTasks,
   certificate: certificateTasks,
   backup: backupTasks,
+  copy: copyTasks,
   recovery: recoveryTasks,
   release: releaseTasks,
   motion: motionTasks,
@@ -136,6 +142,11 @@ function decryptionText({ name, kind, reason }: HomeFacts['waiting'][number]): s
       `The key ceremony of "${name}" waits for your permission, because an earlier release began it. ` +
       'Do not allow it if the election has ever opened.'
     )
+  if (reason === 'no-copy')
+    return (
+      `A decryption for "${name}" waits until the live copy has its block. Start the copy. Allow it only if ` +
+      'the copy is lost, and never if a result of this election was ever published.'
+    )
   if (kind === 'tickets') {
     const why = reason === 'restored' ? 'this home was restored' : 'a registrar has a successor'
     return `Striking off the paper voters of "${name}" waits for your permission, because ${why}.`
@@ -146,11 +157,15 @@ function decryptionText({ name, kind, reason }: HomeFacts['waiting'][number]): s
     : `${waits} few voters have voted.`
 }
 
+function stopFirst(home: HomeFacts | undefined): string {
+  return home?.stop === undefined ? 'Stop the node first.' : `Stop the node first: ${home.stop}`
+}
+
 function damageTasks({ home, now, atHome }: Facts): ReturnType<Rule> {
   const failed = home?.backup?.failed
   if (failed?.isDamage !== true) return []
   const found = `A backup found damage ${durationText(now - failed.at)} ago: ${sentence(failed.reason)}`
-  return [{ urgency: 'now', text: `${found} Stop the node first.`, command: shell`psephos repair ${atHome}` }]
+  return [{ urgency: 'now', text: `${found} ${stopFirst(home)}`, command: shell`psephos repair ${atHome}` }]
 }
 
 function clockTasks({ node }: Facts): ReturnType<Rule> {
@@ -265,13 +280,36 @@ function backupText({ backup, backupFolder }: HomeFacts, changedAt: number, now:
   return ageMs > NIGHTLY_BACKUP_AGE_MS ? `${age} Find out why last night's backup did not run.` : undefined
 }
 
-function recoveryTasks({ node, atHome }: Facts): ReturnType<Rule> {
+function copyTasks({ node, atHome }: Facts): ReturnType<Rule> {
+  const failing = (node?.liveCopies ?? []).filter(({ state }) => state !== 'following')
+  return failing.slice(0, MAX_TASKS_OF_A_KIND).map(({ peerId, state }) => {
+    const [fault, advice] =
+      state === 'other-chain'
+        ? ['has another chain', 'Keep both homes, and see docs/guides/recovery.md.']
+        : state === 'silent'
+          ? ['does not answer', 'Start it. If it is lost, replace it under peers in node.yaml.']
+          : ['lacks blocks', 'If it does not catch up, read its log.']
+    const text =
+      `The live copy ${peerId} ${fault}. New ballots would be lost with this disk, and results wait for ` +
+      `the copy. ${advice} Then check it:`
+    return { urgency: 'now', text, command: shell`psephos status ${atHome}` }
+  })
+}
+
+function recoveryTasks({ node, home, atHome }: Facts): ReturnType<Rule> {
+  if (node?.awaitsConsent === true) {
+    const text =
+      'The validator signs nothing, because no live copy has confirmed that this disk has all blocks. ' +
+      'Go on without that only if every other copy of the chain is lost.'
+    return [{ urgency: 'now', text, command: shell`psephos repair ${atHome} --without-copy` }]
+  }
   const has = (code: string): boolean => node?.situations.some((one) => one.code === code) === true
   const isLone = node?.validators.length === 1
   if (!has('restored') && !(isLone && has('behind-journal'))) return []
   const why = has('restored') ? 'its home was restored' : 'it has signed blocks that its chain lacks'
-  const [advice, command] = isLone
-    ? ['Stop the node first.', 'repair']
+  const needsRepair = isLone && (node.liveCopies ?? []).length === 0
+  const [advice, command] = needsRepair
+    ? [stopFirst(home), 'repair']
     : ['If this lasts, do what the line "It waits" of its status says.', 'status']
   const text = `The validator has no vote, because ${why}. ${advice}`
   return [{ urgency: 'now', text, command: shell`psephos ${command} ${atHome}` }]

@@ -10,10 +10,8 @@ const HOOK = new URL('../support/basics/shifted-date.mjs', import.meta.url)
 export interface TroubledNode {
   /** Makes the wall clock of this process alone wrong by so much. */
   setClock(offsetMs: number): void
-  /** Ends the reader of the default log. */
+  /** Ends the reader of the default log, and makes the daemon log a line. */
   closeLog(): void
-  /** Makes the daemon read its settings, and log a line. */
-  reload(): void
   /** Sends SIGTERM, and resolves to the exit code. */
   stop(): Promise<number | null>
 }
@@ -31,8 +29,7 @@ export function startTroubledNode(home: string, log: number | 'pipe' = 'pipe'): 
   const ended = once(child, 'exit').finally(() => process.off('exit', kill))
   return {
     setClock: (offsetMs) => writeFileSync(shift, Float64Array.of(offsetMs), { flag: 'r+' }),
-    closeLog: () => child.stderr?.destroy(),
-    reload: () => child.kill('SIGHUP'),
+    closeLog: () => child.stderr?.destroy().once('close', () => child.kill('SIGHUP')),
     stop: async () => {
       child.kill('SIGTERM')
       return (await ended)[0]

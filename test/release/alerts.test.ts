@@ -1,23 +1,27 @@
-/** Real daemons and a real Prometheus: each kind of task fires its alert, and a healthy rest fires none. */
+/** Real daemons and a real Prometheus: each fault fires an alert for its node, and a healthy rest fires none. */
 import { strict as assert } from 'node:assert'
-import { appendFileSync, rmSync } from 'node:fs'
+import { execFileSync } from 'node:child_process'
+import { appendFileSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { NEWEST_VERSION } from '../../core/ledger/index.ts'
 import type { TaskCode } from '../../node/health/tasks.ts'
 import { saveNote } from '../../node/home/notes.ts'
-import { HERE, psephos, psephosJson, requireBuild, until } from '../e2e/processes.ts'
-import { firingTasks, startPrometheus } from '../e2e/prometheus.ts'
+import { reservePorts } from '../e2e/ports.ts'
+import { HERE, type NodeProcess, psephosJson, requireBuild, startNode, until } from '../e2e/processes.ts'
+import { firingTasks, type Prometheus, startPrometheus } from '../e2e/prometheus.ts'
 import {
   anElectionOpenAtOnce,
   aStartedTown,
   aTownHere,
+  type Offices,
   skipToClosing,
   someOffices,
   type Town,
 } from '../e2e/town.ts'
+import { occupy, startTroubledNode, type TroubledNode, withVisitors } from '../e2e/troubled-node.ts'
 import { type SkipTo, withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
-import { skipWithout } from '../support/programs/needs.ts'
+import { LINUX, skipWithout } from '../support/programs/needs.ts'
 import { SERVER_CERTIFICATE, SERVER_KEY } from '../support/programs/pebble.ts'
 import { PROMETHEUS } from '../support/programs/prometheus.ts'
 
@@ -25,112 +29,172 @@ import { PROMETHEUS } from '../support/programs/prometheus.ts'
 const OF_THIS_MACHINE = /^Psephos(?:Disk|SlowDisk|EventLoopLag|ClockOff|ManyRounds|ValidatorMissesBlocks)/
 
 interface Stage {
-  /** One validator whose pages have a certificate, and whose trustee asks below two voters. */
+  /** One validator with a live copy. Its pages have a certificate, and its trustee asks below two voters. */
   readonly lone: Town
-  /** Two validators with protocol version 4. */
+  readonly copy: NodeProcess
   readonly pair: Town
-  /** Starts one validator with protocol version 3. */
-  startOld(): Promise<unknown>
-  readonly directory: string
+  /** One validator with the protocol version before the newest, and with pages at `oldPages`. */
+  readonly old: Offices
+  readonly oldPages: number
+  /** Returns the process of `old`, which starts at the first call. */
+  oldNode(): TroubledNode
+  readonly busyPort: number
   readonly skipTo: SkipTo
+  close(): Promise<unknown>
 }
 
 const saveGoodBackup = (home: string): Promise<void> =>
   saveNote(home, 'backup', { good: { at: Date.now(), height: 1, place: home } })
 
-const propose = ({ homes }: Town, version: number): Promise<unknown> =>
+const proposeUpgrade = (home: string): Promise<unknown> =>
   psephosJson([
-    'governance',
-    'propose',
-    'upgrade',
-    '--protocol',
-    `${version}`,
-    '--at',
-    '999999',
-    '--home',
-    homes[0]!,
+    ...`governance propose upgrade --protocol ${NEWEST_VERSION + 1} --at 999999 --home`.split(' '),
+    home,
   ])
 
-/** For each kind of task, its alert and its cause. They run in this order. */
-const CASES: Readonly<Record<TaskCode, readonly [alert: string, cause: (stage: Stage) => Promise<unknown>]>> =
-  {
-    backup: [
-      'PsephosTask',
-      ({ lone }) => saveNote(lone.homes[0]!, 'backup', { good: { at: 0, height: 1, place: '/' } }),
-    ],
-    damage: [
-      'PsephosTaskNow',
-      ({ lone }) =>
-        saveNote(lone.homes[0]!, 'backup', { failed: { at: 0, isDamage: true, reason: 'a block' } }),
-    ],
-    certificate: [
-      'PsephosTaskNow',
-      ({ lone }) =>
-        saveNote(lone.homes[0]!, 'certificate', { served: { beginsAt: 0, expiresAt: Date.now() } }),
-    ],
-    motion: ['PsephosTask', ({ pair }) => propose(pair, 5)],
-    release: ['PsephosTask', ({ lone }) => propose(lone, NEWEST_VERSION + 1)],
-    protocol: ['PsephosTask', ({ startOld }) => startOld()],
-    decryption: [
-      'PsephosTaskNow',
-      async ({ lone, skipTo }) => {
-        const { uuid, letters } = await anElectionOpenAtOnce(lone, 2, skipTo)
-        await psephosJson([
-          'vote',
-          uuid,
-          '--credential',
-          letters[0]!,
-          '--answers',
-          '[[1,0]]',
-          '--genesis',
-          lone.genesis,
-        ])
-        await skipToClosing(lone, uuid, skipTo)
-      },
-    ],
-    recovery: [
-      'PsephosTaskNow',
-      async ({ lone, directory }) => {
-        const [home, backup] = [lone.homes[0]!, join(directory, 'backup')]
-        await lone.kill(0)
-        await psephosJson(['backup', '--home', home, '--out', backup])
-        rmSync(home, { recursive: true })
-        await psephos(['restore', backup, '--home', home])
-        await lone.start(0)
-      },
-    ],
-  }
+/** The alert, the network whose first node it must name, and the cause. */
+type Case = readonly [alert: string, of: 'lone' | 'pair' | 'old', cause: (stage: Stage) => unknown]
+
+/** The case of each kind of task. They run in this order. */
+const CASES: Readonly<Record<TaskCode, Case>> = {
+  backup: [
+    'PsephosTask',
+    'lone',
+    ({ lone }) => saveNote(lone.homes[0]!, 'backup', { good: { at: 0, height: 1, place: '/' } }),
+  ],
+  damage: [
+    'PsephosTaskNow',
+    'lone',
+    ({ lone }) =>
+      saveNote(lone.homes[0]!, 'backup', { failed: { at: 0, isDamage: true, reason: 'a block' } }),
+  ],
+  certificate: [
+    'PsephosTaskNow',
+    'lone',
+    ({ lone }) => saveNote(lone.homes[0]!, 'certificate', { served: { beginsAt: 0, expiresAt: Date.now() } }),
+  ],
+  motion: ['PsephosTask', 'pair', ({ pair }) => proposeUpgrade(pair.homes[1]!)],
+  release: ['PsephosTask', 'lone', ({ lone }) => proposeUpgrade(lone.homes[0]!)],
+  decryption: [
+    'PsephosTaskNow',
+    'lone',
+    async ({ lone, skipTo }) => {
+      const { uuid, letters } = await anElectionOpenAtOnce(lone, 2, skipTo)
+      const vote = ['vote', uuid, '--credential', letters[0]!, '--answers', '[[1,0]]']
+      await psephosJson([...vote, '--genesis', lone.genesis])
+      await skipToClosing(lone, uuid, skipTo)
+    },
+  ],
+  port: [
+    'PsephosTaskNow',
+    'pair',
+    async ({ pair, busyPort }) => {
+      await pair.kill(0)
+      addSettings(pair, `pages: { listen: '127.0.0.1:${busyPort}' }`)
+      await pair.start(0)
+    },
+  ],
+  copy: ['PsephosTaskNow', 'lone', ({ copy }) => copy.stop()],
+  recovery: [
+    'PsephosTaskNow',
+    'lone',
+    async ({ lone }) => {
+      const home = lone.homes[0]!
+      await lone.kill(0)
+      rmSync(home, { recursive: true })
+      renameSync(`${home}.snapshot`, home)
+      await lone.start(0)
+    },
+  ],
+  protocol: ['PsephosTask', 'old', ({ oldNode }) => oldNode()],
+  log: ['PsephosTask', 'old', ({ oldNode }) => oldNode().closeLog()],
+  clock: ['PsephosTaskNow', 'old', ({ oldNode }) => oldNode().setClock(8 * 3_600_000)],
+  visitors: [
+    'PsephosTask',
+    'old',
+    async ({ oldPages }) => {
+      await until('the pages', () =>
+        fetch(`http://127.0.0.1:${oldPages}/`, { method: 'HEAD' }).catch(() => undefined),
+      )
+      await withVisitors(oldPages, async () => {})
+    },
+  ],
+}
+
+function addSettings({ homes }: Offices, lines: string): void {
+  appendFileSync(join(homes[0]!, 'node.yaml'), `\n${lines}\n`)
+}
+
+/** Starts a live copy of the only validator, and names it in that validator's settings. */
+async function startCopy({ directory, genesis, homes }: Offices): Promise<NodeProcess> {
+  const listen = `/ip4/127.0.0.1/tcp/${await reservePorts(1)}`
+  const copy = await startNode(
+    join(directory, 'copy'),
+    ['--observe', '--genesis', genesis, '--listen', listen],
+    HERE,
+  )
+  const path = join(homes[0]!, 'node.yaml')
+  const peers = JSON.stringify(JSON.parse(copy.ready).addresses)
+  writeFileSync(path, readFileSync(path, 'utf8').replace(/^peers:.*/m, `peers: ${peers}`))
+  return copy
+}
+
+async function aStage(directory: string, skipTo: SkipTo): Promise<Stage> {
+  const offices = await someOffices(join(directory, 'lone'), 1)
+  const files = { certificate: SERVER_CERTIFICATE, key: SERVER_KEY }
+  const pages = JSON.stringify({ listen: '127.0.0.1:0', address: 'https://localhost/', ...files })
+  addSettings(offices, `trusteeMinVoters: 2\npages: ${pages}`)
+  const copy = await startCopy(offices)
+  execFileSync('cp', ['-a', offices.homes[0]!, `${offices.homes[0]}.snapshot`])
+  const lone = await aStartedTown(offices, [HERE])
+  const pair = await aTownHere(join(directory, 'pair'), 2)
+  const old = await someOffices(join(directory, 'old'), 1, ['--protocol', `${NEWEST_VERSION - 1}`])
+  const oldPages = await reservePorts(1)
+  addSettings(old, `pages: { listen: '127.0.0.1:${oldPages}' }`)
+  for (const home of [...lone.homes, ...pair.homes, ...old.homes]) await saveGoodBackup(home)
+  const busyPort = await reservePorts(1)
+  const free = await occupy(busyPort)
+  let node: TroubledNode | undefined
+  const oldNode = (): TroubledNode => (node ??= startTroubledNode(old.homes[0]!))
+  const close = (): Promise<unknown> =>
+    Promise.all([old.transport.stop(), node?.stop(), copy.stop(), lone.close(), pair.close(), free()])
+  return { lone, copy, pair, old, oldPages, oldNode, busyPort, skipTo, close }
+}
+
+/** Waits until the alerts with these labels name exactly the nodes at these addresses. */
+async function untilNamed(prometheus: Prometheus, labels: string, ...http: readonly string[]): Promise<void> {
+  const expected = http.map((url) => new URL(url).host).join()
+  await until(`${labels} names [${expected}]`, async () => {
+    const named = [...(await prometheus.query(`ALERTS{alertstate="firing",${labels}}`)).keys()]
+    return (named.length === http.length && named.join() === expected) || undefined
+  })
+}
 
 describe('the alerts', () => {
   before(function () {
-    skipWithout(this, PROMETHEUS)
+    skipWithout(this, PROMETHEUS, LINUX)
     requireBuild()
   })
 
-  it('fire for each kind of task', () =>
+  it('name the node of each kind of task and a node that is cut off, and no other', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
-      const offices = await someOffices(join(directory, 'lone'), 1)
-      const files = { certificate: SERVER_CERTIFICATE, key: SERVER_KEY }
-      const pages = JSON.stringify({ listen: '127.0.0.1:0', address: 'https://localhost/', ...files })
-      appendFileSync(join(offices.homes[0]!, 'node.yaml'), `\ntrusteeMinVoters: 2\npages: ${pages}\n`)
-      const lone = await aStartedTown(offices)
-      const pair = await aTownHere(join(directory, 'pair'), 2, ['--protocol', '4'])
-      const old = await someOffices(join(directory, 'old'), 1, ['--protocol', '3'])
-      const towns = [lone, pair]
-      const startOld = async (): Promise<number> => towns.push(await aStartedTown(old, [HERE]))
-      for (const home of [...lone.homes, ...pair.homes, ...old.homes]) await saveGoodBackup(home)
+      const stage = await aStage(directory, skipTo)
+      const { lone, pair, old } = stage
       const prometheus = await startPrometheus(directory, [...lone.http, ...pair.http, ...old.http])
       try {
-        for (const [code, [alert, cause]] of Object.entries(CASES)) {
-          const fires = async (): Promise<boolean> =>
-            (await firingTasks(prometheus)).includes(`${alert} ${code}`)
-          assert.equal(await fires(), false, `${code} fires before its cause`)
-          await cause({ lone, pair, startOld, directory, skipTo })
-          await until(`${alert} ${code}`, async () => (await fires()) || undefined)
+        for (const [code, [alert, of, cause]] of Object.entries(CASES)) {
+          await untilNamed(prometheus, `code="${code}"`)
+          await cause(stage)
+          await untilNamed(prometheus, `alertname="${alert}",code="${code}"`, stage[of].http[0]!)
         }
+        await pair.kill(1)
+        const isCutOff = 'psephos_health_situation{code="cut-off"} offset 4s == 1'
+        await until('the cut has lasted', async () => (await prometheus.query(isCutOff)).size || undefined)
+        await untilNamed(prometheus, 'alertname="PsephosNoPeers"', pair.http[0]!)
+        await untilNamed(prometheus, 'alertname="PsephosValidatorDown"')
       } finally {
         await prometheus.stop()
-        await Promise.all([old.transport.stop(), ...towns.map((town) => town.close())])
+        await stage.close()
       }
     }))
 

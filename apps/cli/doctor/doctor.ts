@@ -108,7 +108,9 @@ async function examine(
     report = peer.report
   } else
     findings.push(about('ports').notChecked('its port for other nodes is unknown', 'mend the pages first'))
-  findings.push(...taskFindings(await loadTasks(report, options)))
+  const isProtocolTold = findings.some(({ check, state }) => check === 'protocol' && state === 'warn')
+  const tasks = await loadTasks(report, options)
+  findings.push(...taskFindings(tasks.filter(({ code }) => code !== 'protocol' || !isProtocolTold)))
   if (isHere)
     findings.push(
       about('ports').notChecked(

@@ -3,7 +3,7 @@ import type { Task, TaskCode } from '../../../node/health/tasks.ts'
 import { oneLine } from '../../office/text.ts'
 import { about, type Basis, type Finding } from './findings.ts'
 
-/** How the command knows of each task. The check `protocol` has its own findings for the two without one. */
+/** How the command knows of each task. The check `protocol` has its own findings for `release`. */
 const BASES: Readonly<Record<TaskCode, Basis | undefined>> = {
   decryption: 'seen',
   damage: 'seen',
@@ -11,12 +11,13 @@ const BASES: Readonly<Record<TaskCode, Basis | undefined>> = {
   backup: 'seen',
   recovery: 'claimed',
   motion: 'claimed',
+  copy: 'claimed',
   clock: 'claimed',
   port: 'claimed',
   log: 'claimed',
   visitors: 'claimed',
   release: undefined,
-  protocol: undefined,
+  protocol: 'claimed',
 }
 
 export function taskFindings(tasks: readonly Task[]): readonly Finding[] {

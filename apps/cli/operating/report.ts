@@ -105,6 +105,8 @@ const REPORT = z.looseObject({
       clockJump: z.looseObject({ byMs: NUMBER, isHeld: FLAG }).optional(),
     })
     .optional(),
+  liveCopies: listOf(z.looseObject({ peerId: TEXT, state: TEXT })).optional(),
+  awaitsConsent: FLAG.optional(),
   pool: z.looseObject(all<Report['pool']>(NUMBER, 'transactions', 'bytes', 'verifying')),
   elections: recordOf(NUMBER),
   statuses: recordOf(NUMBER).optional(),

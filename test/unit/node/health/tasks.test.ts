@@ -43,7 +43,7 @@ type Changes = Partial<NodeFacts> & { readonly home?: Partial<HomeFacts> }
 const tasks = ({ home, ...node }: Changes): readonly Task[] =>
   tasksOf({ ...NODE, ...node }, { ...HOME, ...home }, NOW)
 
-const waiting = (reason: 'restored' | 'few-voters', name = 'The bridge'): Changes => ({
+const waiting = (reason: 'restored' | 'few-voters' | 'no-copy', name = 'The bridge'): Changes => ({
   home: { waiting: [{ election: 'TheBridgeVote27', name, kind: 'tally', reason }] },
 })
 const failed = (isDamage: boolean): Changes => ({
@@ -116,6 +116,8 @@ describe("the operator's tasks", () => {
       ['port soon', faults({ closedPorts: [{ setting: 'httpListen', port: 9700, code: 'EADDRINUSE' }] })],
       ['clock now', faults({ clockJump: { byMs: DAY_MS, isHeld: true } })],
       ['clock soon', faults({ clockJump: { byMs: -DAY_MS, isHeld: false } })],
+      ['', { liveCopies: [{ peerId: 'copy', state: 'following' }] }],
+      ['copy now', { liveCopies: [{ peerId: 'copy', state: 'behind' }] }],
       ['log soon', faults({ droppedLogLines: { count: 1, agoMs: 0 } })],
       ['visitors soon', faults({ refusedVisitors: { count: 1, agoMs: 0 } })],
       ['', { ...AT_RISK, isCatchingUp: true }],
@@ -142,6 +144,11 @@ describe("the operator's tasks", () => {
       ['backup --home /srv/city --into /mnt/backups', failed(false)],
       ["backup --home 'Ann'\\''s $HOME' --into FOLDER", { home: { directory: "Ann's $HOME", backup: {} } }],
       ['repair --home /srv/city', situation('restored', 1)],
+      ['repair --home /srv/city --without-copy', { ...situation('restored', 1), awaitsConsent: true }],
+      [
+        'status --home /srv/city',
+        { ...situation('restored', 1), liveCopies: [{ peerId: '', state: 'following' }] },
+      ],
       ['status --home /srv/city', situation('restored', 4)],
       ['governance propose upgrade --protocol 4 --home /srv/city', AT_RISK],
       ['governance list --home /srv/city', { ...AT_RISK, role: 'observer' }],
@@ -157,6 +164,8 @@ describe("the operator's tasks", () => {
       [/because few voters have voted\.$/, waiting('few-voters')],
       [/it broke\. Stop the node first\.$/, failed(true)],
       [/Stop the node first\.$/, situation('restored', 1)],
+      [/first: kill 7$/, { ...situation('restored', 1), home: { stop: 'kill 7' } }],
+      [/Start the copy\. .* never if a result/, waiting('no-copy')],
       [/University .* lapses after height 700\.$/, motion(true)],
       [/expired 2 days ago, .*port 80 is closed\. .*open it\.$/, certificate(90, -2 * DAY_MS, PROBLEM)],
     ]

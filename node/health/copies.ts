@@ -1,0 +1,20 @@
+/** Judges whether the live copies of a network's only validator protect it. */
+import type { LiveCopy } from '../repair/live-copies.ts'
+import { COPY_DELAY_MS, MAX_BLOCKS_BEHIND } from './limits.ts'
+import type { Vitals } from './vitals.ts'
+
+export interface CopyReport {
+  /** The copy's id in libp2p, with which its address in the settings ends. */
+  readonly peerId: string
+  /** Whether it follows this node's chain, or why not. */
+  readonly state: 'following' | 'silent' | 'behind' | 'other-chain'
+}
+
+export function copyReport(copy: LiveCopy, own: Pick<Vitals, 'height' | 'progressAgeMs'>): CopyReport {
+  const { peer: peerId, height = own.height } = copy
+  if (copy.hasOtherChain) return { peerId, state: 'other-chain' }
+  if (copy.silentMs > COPY_DELAY_MS) return { peerId, state: 'silent' }
+  // During a rest, a few missing blocks would stay few for hours.
+  const maxBehind = own.progressAgeMs > COPY_DELAY_MS ? 0 : MAX_BLOCKS_BEHIND
+  return { peerId, state: !copy.isAhead && own.height - height > maxBehind ? 'behind' : 'following' }
+}

@@ -72,6 +72,9 @@ export function writeDebianPackage(tarball: string, { node, licence }: Runtime, 
         recursive: true,
         filter: (file) => !NEEDLESS.test(file),
       })
+    // Only the package's own Node.js runs these scripts.
+    run('find', PROGRAM, '-name', '*.js', '-type', 'f', '-exec', 'chmod', 'a-x', '{}', '+')
+    run('find', `${PROGRAM}/dist`, '-name', '*.node', '-exec', 'strip', '--strip-unneeded', '{}', '+')
     put('usr/bin/psephos', COMMAND, 0o755)
     for (const unit of readdirSync(join(ROOT, 'ops/systemd'))) {
       const text = readFileSync(join(ROOT, 'ops/systemd', unit), 'utf8')

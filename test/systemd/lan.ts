@@ -128,6 +128,7 @@ function machine(lan: Lan, name: string): Machine {
   const [disk, saved] = [join(lan.work, name, 'disk'), join(lan.work, name, 'snapshot')]
   const ask: Machine['ask'] = (command) =>
     call(lan, 'enter', name, 'bash', '-c', command).catch(() => undefined)
+  const open: Terminal[] = []
   let running: Promise<unknown> | undefined
   return {
     ask,
@@ -140,10 +141,12 @@ function machine(lan: Lan, name: string): Machine {
         assert.ifError(failure)
         return /^(?:running|degraded)/.test((await ask('systemctl is-system-running --wait; true')) ?? '')
       })
-      const computer = computerOf(lan, name)
+      const computer = computerOf(lan, name, open)
       return new Person(computer, await computer.terminal())
     },
     async halt() {
+      // The shutdown sends SIGSTOP to all programs. `nsenter` would stop with them, and never continue.
+      await Promise.all(open.splice(0).map((terminal) => terminal.logOut()))
       await call(lan, 'halt', name)
       await running
     },
@@ -157,7 +160,7 @@ function machine(lan: Lan, name: string): Machine {
   }
 }
 
-function computerOf({ words, env, clock, terminals }: Lan, name: string): Computer {
+function computerOf({ words, env, clock, terminals }: Lan, name: string, open: Terminal[]): Computer {
   const enter = [...words, 'enter', name]
   return {
     ...clock,
@@ -166,6 +169,7 @@ function computerOf({ words, env, clock, terminals }: Lan, name: string): Comput
     async terminal() {
       const terminal = new Terminal({ env }, ['nsenter', ...enter])
       terminals.push(terminal)
+      open.push(terminal)
       await terminal.ends()
       return terminal
     },

@@ -173,8 +173,7 @@ function copyLines(
 export function copyStep({ choices, settings }: Plan, peerId: string): Step {
   const address = `${publicAddresses(settings, choices.address)[0]}/p2p/${peerId}`
   const lines = [
-    "Next: tell the validator about this copy, unless you have. On the validator's machine, run this. Add",
-    '--home if you chose one there.',
+    "Next: run this once on the validator's machine, with --home if you chose one there:",
     shell`  psephos setup --live-copy ${address}`,
   ]
   return { waitsFor: 'nothing', lines, address }

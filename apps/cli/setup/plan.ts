@@ -61,6 +61,11 @@ export const ID: Question = {
   text: 'Call another institution of the network at a number that you know. Which network id does it read?',
 }
 
+const OWN_ID: Question = {
+  option: '--id',
+  text: 'Which network id does psephos setup show at your validator?',
+}
+
 export const ALONE: string =
   'While it is alone, your institution could read every ballot, leave out ballots, appoint any clerk\n' +
   'and rewrite the record. Voters must trust it, and the pages and reports tell them so.'
@@ -97,7 +102,7 @@ export async function askPlan(way: Way | undefined, options: SetupOptions, conte
         address: kept?.address,
       }
   const isInvited = !hasNetwork && (chosen.way === 'join' || chosen.way === 'copy')
-  const invitation = isInvited ? await askInvitation(options, context) : undefined
+  const invitation = isInvited ? await askInvitation(chosen, options, context) : undefined
   const { settings, address } = await askSettings(options, found?.settings, chosen, context)
   if (found === undefined && !(await isFree(portOf(settings))))
     throw usageError(`port ${portOf(settings)} is not free on this machine; give another one with --port`)
@@ -161,17 +166,23 @@ async function askWay(
   return { way, network: await answerTo(name, options.network ?? kept?.network, context), notice }
 }
 
-async function askInvitation(options: SetupOptions, context: Context): Promise<Invited> {
+async function askInvitation({ way }: Choices, options: SetupOptions, context: Context): Promise<Invited> {
   const question = { option: '--invitation', text: 'Which file is the invitation?' }
   const path = await answerTo(question, options.invitation, context)
   const invitation = await readBytesAs(path, INVITATION_BYTES_MAX, decodeInvitation)
   let trust: Trust = requireGenesis(invitation.genesis)
-  await requireDictated(ID, toHex(trust.networkId), options.id, context, async (typed) => {
-    const found = await dictatedTrust(trust, invitationPeers(invitation), typed)
-    if ('mismatch' in found) return found.mismatch
-    trust = found.trust
-    return undefined
-  })
+  await requireDictated(
+    way === 'copy' ? OWN_ID : ID,
+    toHex(trust.networkId),
+    options.id,
+    context,
+    async (typed) => {
+      const found = await dictatedTrust(trust, invitationPeers(invitation), typed)
+      if ('mismatch' in found) return found.mismatch
+      trust = found.trust
+      return undefined
+    },
+  )
   return { ...invitation, trust }
 }
 

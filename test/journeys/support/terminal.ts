@@ -155,6 +155,12 @@ export class Terminal {
     return (this.text.slice(index).split(/(?<!\\)\n/)[0] ?? '').trimEnd()
   }
 
+  /** Ends a shell that waits for a command. */
+  async logOut(): Promise<void> {
+    this.type('exit')
+    await this.#closed
+  }
+
   /** Kills the shell and all programs that it has started. */
   async close(): Promise<void> {
     process.off('exit', this.#kill)

@@ -72,7 +72,7 @@ export interface ChangedPlans {
   readonly awaitsOpening?: true
   /** The closing that the draft planned, and the reason for the latest move. */
   readonly moved?: { readonly from: number; readonly reason: string }
-  /** Set in the statuses `closed` and `on-hold`. The count waits until this time, unless plans change. */
+  /** The deadline of a count that is `closed` or `on-hold`. Missing if only a release can begin it. */
   readonly heldUntil?: number
   /** Set in the status `cancelled`, in which no ballot counts. */
   readonly cancelled?: { readonly time: number; readonly reason: string }

@@ -42,7 +42,8 @@ export function standingIn(uuid: string, proved: ProvedBallot): VoterStanding {
   if (counting === undefined) return { ...about, isOnRoll: false, isStruckOff: false }
   const { weight } = counting.entry
   const { ballotId, isStruckOff } = countingIn(counting)
-  const tracker = ballotId && { tracker: trackerOf(ballotId) }
+  const isSealed = read.election.reconciliation?.sealed !== undefined
+  const tracker = ballotId && (isSealed ? { isSealed } : { tracker: trackerOf(ballotId) })
   return { ...about, isOnRoll: true, weight, place: counting.place, isStruckOff, ...tracker }
 }
 
@@ -127,6 +128,7 @@ export async function readStanding(
       throw new PsephosError('bad-proof', 'the receipt names another credential than the one of its ballot')
   }
   const isCancelled = isVoid(election)
+  const isSealed = isLast && election.reconciliation?.sealed !== undefined
   const isStruckOff = now?.isStruckOff === true
   const entry = counting && { ...counting.entry, election: uuid, place: counting.place, isStruckOff, height }
   const whyInvalid = entry && isStruckOff ? await whyInvalidOf(reader, entry) : undefined
@@ -135,7 +137,8 @@ export async function readStanding(
     ...about,
     ...(await readElectionStatus(reader, about, known)),
     isOnBoard,
-    counts: isLast && !isCancelled,
+    counts: isLast && !isCancelled && !isSealed,
+    ...(isSealed && { isSealed }),
     isStruckOff: isStruckOff && whyInvalid === undefined,
     ...(whyInvalid && { whyInvalid }),
     ...(isOnBoard && !isLast && !isCancelled && now?.ballotId && { replacedBy: trackerOf(now.ballotId) }),

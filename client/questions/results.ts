@@ -12,9 +12,11 @@ import {
   type ElectionRecord,
   electorateUuid,
   givesPollId,
+  hasResult,
   isIdTaken,
   isPollId,
   isVoid,
+  isVoided,
   lacksTotals,
   MAX_ELECTORATES,
   recount,
@@ -75,9 +77,12 @@ export async function readPoll(reader: Reader, id: string): Promise<CertifiedPol
   const holders: Holder[] = []
   for (const read of reads.slice(0, names.value.electorates.length))
     holders.push(await holderOf(reader, read))
+  // Voided figures stay public, but they are never added to those of a repeated vote.
+  const isRepeated = holders.some(({ read }) => hasResult(read.record))
   const electorates = names.value.electorates.map((name, number): Electorate => {
     const { read, corrected } = holders[number]!
-    const [result, paper] = [resultOf(read), agreedTotals(read.record)]
+    const [result, paper] =
+      isRepeated && isVoided(read.record) ? [] : [resultOf(read), agreedTotals(read.record)]
     return {
       name,
       read,
@@ -198,7 +203,10 @@ function sumOf([first, ...others]: readonly Counts[]): Counts | undefined {
 }
 
 /** Says what a poll's sum lacks of an electorate. */
-export function gapOf({ read: { record } }: Pick<Electorate, 'read'>): ReturnType<typeof gapInSum> {
-  if (record.result === undefined) return 'result'
+export function gapOf({
+  read: { record },
+  result,
+}: Pick<Electorate, 'read' | 'result'>): ReturnType<typeof gapInSum> {
+  if ((isVoided(record) ? result : record.result) === undefined) return 'result'
   return lacksTotals(record) ? 'paper' : undefined
 }

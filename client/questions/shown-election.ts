@@ -7,6 +7,7 @@ import {
   cancellationOf,
   closingOf,
   companionOf,
+  countDeadlineOf,
   type ElectionRecord,
   type ElectionSummary,
   eligibleOf,
@@ -103,7 +104,8 @@ function endingOf(
 }
 
 function changedPlans(record: ElectionRecord): ChangedPlans {
-  const { awaitsOpening, heldUntil, successor } = record.course ?? {}
+  const { awaitsOpening, successor } = record.course ?? {}
+  const heldUntil = countDeadlineOf(record)
   const cancellation = cancellationOf(record)
   const move = madeChanges(record).findLast(({ request: { change } }) =>
     ['move', 'close'].includes(change.kind),

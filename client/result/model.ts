@@ -140,6 +140,10 @@ export function turnoutOf(figures: Figures): ResultTurnout {
   const roll = mayHaveSpares ? undefined : figures.roll
   const stated = statedEligible(figures)?.people ?? 0
   const { struck = 0, leftOut = 0, totals } = paper ?? {}
+  const sealed = (figures.uncertainParts ?? [figures]).reduce(
+    (sum, one) => sum + (one.uncertain?.sealed ?? 0),
+    0,
+  )
   const hasWeights = roll?.isWeighted === true && votedWeight !== undefined
   return {
     ...(roll && { roll: roll.voters, eligible: Math.max(roll.voters, stated) }),
@@ -147,7 +151,7 @@ export function turnoutOf(figures: Figures): ResultTurnout {
     voters: amountsOf(voted, struck > 0 || totals !== undefined ? struck : undefined),
     ballots: amountsOf(ballots - leftOut, totals?.ballots),
     cast: ballots,
-    replaced: ballots - leftOut - voted,
+    replaced: ballots - leftOut - voted - sealed,
     ...(hasWeights && { weights: { roll: roll.totalWeight, voted: votedWeight } }),
   }
 }

@@ -23,6 +23,6 @@ export {
 } from './rows.ts'
 export { type Sentences, verdictSentences } from './sentences.ts'
 export type * from './types.ts'
-export { finalityLines, resultView, turnoutShare, uncertainLines } from './view.ts'
+export { caveatLines, finalityLines, resultView, turnoutShare, uncertainLines } from './view.ts'
 export type * from './view-types.ts'
 export { countWordsOf, ENGLISH_VERDICTS, type VerdictTexts, type VerdictWords } from './words.ts'

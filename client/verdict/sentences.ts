@@ -57,6 +57,19 @@ export function verdictSentences(
   }
 }
 
+/** Returns only the sentences about the ties of answers or lists that a rule or a lot has decided. */
+export function decidedTieLines(
+  question: Answers,
+  verdict: DecidedVotes['verdict'],
+  words: VerdictWords,
+): readonly string[] {
+  const names = namesAmong(answerNames(question), words)
+  if (verdict.kind !== 'budget') return 'tie' in verdict ? brokenTieLines(verdict.tie, names, words) : []
+  return verdict.ties.flatMap(({ answers, chosen }) =>
+    chosen ? words.verdict.projectsTied({ names: names(answers) }) : [],
+  )
+}
+
 function namesAmong(all: readonly string[], { format, name }: VerdictWords): Names {
   return (numbers) => format.all(numbers.map((number) => name(all[number]!)))
 }

@@ -1,11 +1,12 @@
 /** Turns a decision into the sentences, tables and pictures that every screen draws. */
 
+import { isByLot } from '../counting/counted.ts'
 import { explainDetails, explainNumbers, givenNumbers, tieLines, winnersPart } from '../counting/explain.ts'
 import { type CountPart, textPart, winnerLines } from '../counting/parts.ts'
 import { votesText } from '../format/index.ts'
 import { answerNames, quorumLines, ruleLines, wordsFor } from '../rules/index.ts'
 import { withdrawnNames } from './rows.ts'
-import { verdictSentences } from './sentences.ts'
+import { decidedTieLines, verdictSentences } from './sentences.ts'
 import { votesTable } from './table.ts'
 import type { DecidedNumbers, DecidedQuestion, DecidedVotes, Decision } from './types.ts'
 import type { QuestionView, ResultView, SeatGroup } from './view-types.ts'
@@ -167,6 +168,17 @@ function quorumFigureLines(
   const text = (number: bigint): string =>
     votesText(number, quorum.counts === 'weights' ? rules?.weightScale : 1, format)
   return [t.quorum[quorum.counts]({ needed: text(quorum.needed), reached: text(quorum.reached) })]
+}
+
+/** Returns what a signer must know beside the winners: the ties that decided, and the uncertain ballots. */
+export function caveatLines(decision: Decision, words: VerdictWords): readonly string[] {
+  const ties = decision.questions.flatMap(({ question, verdict }) => {
+    if (verdict.kind !== 'count') return decidedTieLines(question, verdict, words)
+    const { lot, outcome } = verdict.counted
+    const isIdle = outcome.ties.map((tie) => lot !== undefined && tie.by === 'order' && !isByLot(tie, lot))
+    return tieLines(verdict.counted, countWordsOf(words)).filter((_, i) => !isIdle[i])
+  })
+  return [...ties, ...uncertainLines(decision, words)]
 }
 
 /** Says how many ballots are uncertain, and why. */

@@ -93,7 +93,8 @@ export function verifyReceipt(
     return refuse('bad-proof', 'it does not prove that the ballot is on the board')
   const { height, time } = verified.value.header
   const { weight } = counting.entry
-  const counts = !isVoid(election) && equalBytes(counting.ballotId, ballotId)
+  const counts =
+    !isVoid(election) && !election.reconciliation?.sealed && equalBytes(counting.ballotId, ballotId)
   const age = height < trustedStart(trust).height && { isOld: true as const }
   return ok({ election: uuid, tracker: tracker(ballotId), credential, weight, height, time, counts, ...age })
 }

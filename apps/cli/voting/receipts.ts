@@ -72,6 +72,7 @@ export async function runReceiptCheck(
     counts,
     isOnBoard,
     struckOff: isStruckOff,
+    ...(standing.isSealed && { isSealed: true }),
     ...(replacedBy === undefined ? {} : { replacedBy }),
     ...(standing.whyInvalid && { whyInvalid: standing.whyInvalid }),
     ...(record.course?.successor !== undefined && { successor: record.course.successor }),
@@ -113,13 +114,19 @@ function ballotOf({ election, tracker }: ReceiptContent): Pick<BallotName, 'uuid
 type FullStanding = Standing & { readonly status: ElectionStatus }
 
 function failureOf(
-  { isOnBoard, counts, isStruckOff, height, replacedBy, whyInvalid, status }: FullStanding,
+  { isOnBoard, counts, isStruckOff, isSealed, height, replacedBy, whyInvalid, status }: FullStanding,
   receipt: { readonly height: number; readonly isOld: boolean } | undefined,
   record: ElectionRecord,
 ): OfficeError | undefined {
   if (counts) return undefined
   if (isOnBoard && isVoid({ status }))
     return new OfficeError('not-open', notOpenText(record) ?? 'the election was cancelled')
+  if (isSealed)
+    return new OfficeError(
+      'ballot-sealed',
+      `the ballot stays sealed and is not counted, because fewer than ${provisionsOf(record).leastBallots} ` +
+        'electronic ballots would reveal their votes. The result says whether they could change the outcome',
+    )
   if (isOnBoard && whyInvalid !== undefined) return new OfficeError('code-invalid', invalidText(whyInvalid))
   if (isOnBoard && isStruckOff)
     return new OfficeError(

@@ -49,6 +49,7 @@ function stateOf({ election, status }: OwnPaper): string {
   if (isVoid(election)) return 'abandoned'
   if (!status.isOnRoll) return 'your code is not valid for it; ask the registrars'
   if (status.isStruckOff) return 'you voted on paper'
+  if (status.isSealed) return 'your ballot stays sealed, because there were too few to count in secret'
   if (status.tracker !== undefined) return `ballot ${status.tracker} counts`
   if (isUpcoming(election)) return 'not open yet'
   return takesBallots(election) ? DUE : 'closed; no ballot'

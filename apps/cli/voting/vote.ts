@@ -480,6 +480,8 @@ async function tellChanges(
       'A ballot for a withdrawn candidate stays valid, but cannot elect that candidate. ' +
         'In a ranking, your later choices move up.',
     )
+  const { leastBallots: count } = provisionsOf(record)
+  if (count !== undefined) context.progress(ENGLISH_CHANGES.changes.provisions.leastBallots({ count }))
   if (provisionsOf(record).oneBallot)
     context.progress('You can cast only one ballot. You cannot change it afterwards.')
   if (provisionsOf(record).returnCodes)

@@ -28,6 +28,11 @@ export async function takesEndings(desk: Desk): Promise<boolean> {
   return applies('endings', await protocolVersion(desk))
 }
 
+/** Whether a lot can decide the ties of rankings and grades in this network. */
+export async function takesLots(desk: Desk): Promise<boolean> {
+  return applies('reconciliation', await protocolVersion(desk))
+}
+
 /** Assumes the newest version while the network is silent, so that no draft loses its rules then. */
 async function protocolVersion({ network }: Desk): Promise<number> {
   const governance = (await network?.governance())?.value

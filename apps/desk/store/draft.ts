@@ -23,6 +23,8 @@ export interface CountedQuestion {
   readonly grades?: readonly string[]
   readonly mistakes?: unknown
   readonly tieOrder?: unknown
+  /** If it is missing, `drawsLot` decides. */
+  readonly lot?: unknown
 }
 
 type BudgetField = 'budget' | 'currency' | 'costs' | 'tooCostly' | 'minimumVotes'
@@ -40,6 +42,20 @@ export type BareQuestion = PlainQuestion | CountedQuestion
 
 export function isCounted(question: BareQuestion): question is CountedQuestion {
   return !('max' in question)
+}
+
+/** Whether a lot is to decide the ties of a question. A correction keeps the rule of its original. */
+export function drawsLot({ lot, tieOrder }: CountedQuestion, { corrects }: DraftContent): boolean {
+  return lot === undefined ? tieOrder === undefined && corrects === undefined : isYes(lot)
+}
+
+/** States in the questions of a draft that a lot decides their ties, unless they have another rule. */
+export function withLots(draft: DraftContent): DraftContent {
+  const questions = draft.questions.map((question) => {
+    const bare = bareOf(question)
+    return isCounted(bare) && drawsLot(bare, draft) ? { ...question, lot: true } : question
+  })
+  return { ...draft, questions }
 }
 
 /** An answer with what voters see beside it. Paths of files count from the draft's folder. */

@@ -69,7 +69,10 @@ export function readArchivedRankings(
       kind: KINDS[stated.method],
     }),
     archived: { ...question.election, index: question.number - 1 },
-    account: ['the electronic ballots that the archive states; psephos audit proves them'],
+    account: [
+      'the electronic ballots that the archive states; psephos audit proves them',
+      ...(stated?.hasLot ? ['without the lot that decides a tie; give its order with --tie-order'] : []),
+    ],
   })
 }
 

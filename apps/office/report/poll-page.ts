@@ -41,8 +41,9 @@ export function pollPage(
   const all = contents.map((content) => figuresOf(content, words))
   const [first] = all
   assert(first !== undefined && names.length === all.length, 'a poll has electorates, each with a name')
-  const missing = names.filter((_, i) => gapInSum(all[i]!) === 'result')
   const sum = addFigures(all)
+  const isLeftOut = (one: Figures): boolean => one.gap === 'voided' && sum?.gap !== 'voided'
+  const missing = names.filter((_, i) => gapInSum(all[i]!) === 'result' || isLeftOut(all[i]!))
   const problems = names.filter((_, i) => contents[i]?.problem !== undefined)
   const unfinished = names.filter((_, i) => gapInSum(all[i]!) === 'paper')
   const lacking =

@@ -30,7 +30,7 @@ export function statusText({ texts, plans }: Words, record: ElectionRecord): str
 
 /** Whether voting has begun, and its ballots can count. */
 export function hasTurnout(record: ElectionRecord): boolean {
-  return record.board !== undefined && !isVoid(record)
+  return record.board !== undefined && (!isVoid(record) || record.result !== undefined)
 }
 
 /** Describes the state of an election, with the changes that a reader of its result must know. */

@@ -119,7 +119,7 @@ function actionsOf({ texts }: Words, record: ElectionRecord, isExchange: boolean
       element(
         'a',
         { class: hasResult(record) && 'button', href: `#${uuid}/recount` },
-        hasResult(record) ? texts.recount.here : texts.recount.soFar,
+        record.result ? texts.recount.here : texts.recount.soFar,
       ),
     element('a', { href: `#${uuid}/records` }, texts.records.see),
   )

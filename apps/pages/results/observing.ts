@@ -122,7 +122,7 @@ const recomputed = new Set<string>()
 /** Recomputes a result from the trustees' decryptions. Throws if it differs from the certified one. */
 async function checkResult(client: Client, record: ElectionRecord): Promise<void> {
   const { uuid } = record.draft
-  if (!hasResult(record) || recomputed.has(uuid)) return
+  if (record.result === undefined || recomputed.has(uuid)) return
   await client.result(uuid)
   recomputed.add(uuid)
 }

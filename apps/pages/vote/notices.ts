@@ -32,6 +32,10 @@ export async function loadNotices(visit: Visit, methodOf: MethodOf): Promise<Not
         earliest !== undefined && paragraph(texts().mayEndEarly({ time: visit.time(earliest) })),
       ]
     },
+    minimum: () => {
+      const number = electionOf(visit).provisions?.leastBallots
+      return number !== undefined && paragraph(texts().minimum({ number }))
+    },
     voteAgain: (election) =>
       election.correction?.hasLostBallots && isBeforeClosing(election) ? texts().voteHere : undefined,
     deadline: (election) =>
@@ -43,11 +47,12 @@ export async function loadNotices(visit: Visit, methodOf: MethodOf): Promise<Not
       const { heldUntil, closesAt, awaitsOpening } = election
       const { ended, endedAt, notOpenYet, keepCode } = visit.texts()
       const isHeld = election.status === 'on-hold'
-      if (heldUntil !== undefined && (isHeld || canReopen(election)))
+      if (isHeld || (election.status === 'closed' && canReopen(election)))
         return [
           lead(ended),
           paragraph(endedAt({ time: visit.time(closesAt) })),
-          (!isHeld && visit.count?.(election)) || paragraph(texts().held({ time: visit.time(heldUntil) })),
+          (!isHeld && visit.count?.(election)) ||
+            (heldUntil !== undefined && paragraph(texts().held({ time: visit.time(heldUntil) }))),
           paragraph(texts().mayReopen),
         ]
       if (!awaitsOpening || isVoid(election)) return undefined

@@ -137,6 +137,8 @@ export interface Notices {
   wording(): Partial<Texts>
   /** Draws a correction and a moved closing, with their reasons, and warns of an early closing. */
   changes(election: Election): readonly Child[]
+  /** Says how many ballots a count needs, if the election has a minimum. */
+  minimum(): Child
   /** Returns the call to vote again, if a correction has voided ballots. */
   voteAgain(election: Election): string | undefined
   /** Returns the sentences that follow the deadline, if it has moved or can come earlier. */

@@ -5,6 +5,7 @@ import {
   type Agreed,
   closingOf,
   companionOf,
+  countDeadlineOf,
   type ElectionRecord,
   type ElectionSummary,
   isRoster,
@@ -18,9 +19,10 @@ import type { AgreedAct, ChangeFields, CourseFields, EndingFields, PlanFields } 
 
 /** Returns the times that now apply, and the fields that qualify the status. */
 export function courseView(
-  election: Pick<ElectionSummary, 'opensAt' | 'closesAt' | 'course' | 'ending'>,
+  election: Pick<ElectionSummary, 'opensAt' | 'closesAt' | 'course' | 'ending' | 'reconciliation'>,
 ): CourseFields {
-  const { closesAt, cancelledAt, heldUntil, successor, awaitsOpening } = election.course ?? {}
+  const { closesAt, cancelledAt, successor, awaitsOpening } = election.course ?? {}
+  const heldUntil = countDeadlineOf(election)
   const { ending } = election
   return present({
     opensAt: isoTime(openingOf(election)),

@@ -131,7 +131,7 @@ export interface CourseFields {
   readonly draftedClosesAt?: string
   /** The registrars have not opened the election, so `opensAt` means nothing. */
   readonly awaitsOpening?: true
-  /** The deadline of a count that waits. */
+  /** The deadline of a count that waits. Missing if only a release can begin it. */
   readonly heldUntil?: string
   /** Why the count of a `closed` election waits. */
   readonly awaits?: Awaited

@@ -9,7 +9,7 @@ import { html, userText } from '../../../office/html.ts'
 import { draftProblems } from '../../model/draft.ts'
 import { isSent, saveDraft } from '../../model/draft-editing.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { surroundingsOf, takesEndings, takesRules } from '../../model/surroundings.ts'
+import { surroundingsOf, takesEndings, takesLots, takesRules } from '../../model/surroundings.ts'
 import { proofreaderOf } from '../../store/checks.ts'
 import type { DraftContent } from '../../store/draft.ts'
 import { filesForForm } from '../../store/draft-files.ts'
@@ -89,6 +89,7 @@ async function writing(
     ...shown,
     files: await filesForForm(draft, folder.path),
     hasRules: await takesRules(request),
+    hasLots: await takesLots(request),
     hasEndings: await takesEndings(request),
     printers: await printersOf(request, draft),
     voters: journal.voters?.voters,

@@ -1,5 +1,6 @@
 /** Draws the questions and rules of a draft, and the warnings about it. */
 
+import { type CountTexts, tieRules } from '../../../../client/counting/index.ts'
 import { joinSentences } from '../../../../client/format/index.ts'
 import {
   costText,
@@ -13,6 +14,7 @@ import type { Profile } from '../../../../core/election/files/index.ts'
 import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
 import type { QuestionRule, Rules } from '../../../../core/election/rules/index.ts'
+import { loadTexts as loadCounting } from '../../../locales/compiled/counting.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResults, type Texts as ResultTexts } from '../../../locales/compiled/results.ts'
 import { loadTexts } from '../../../locales/compiled/rules.ts'
@@ -42,12 +44,20 @@ import type { DraftWarning } from './warnings.ts'
 export interface DraftWords extends RuleWords {
   readonly texts: Texts
   readonly choiceRule: ResultTexts['rule']
+  readonly counting: CountTexts
 }
 
 /** Loads the texts of rules in the desk's language. */
 export async function draftWords(texts: Texts): Promise<DraftWords> {
   const { rule: choiceRule } = await loadResults(texts.tag)
-  return { texts, choiceRule, rules: await loadTexts(texts.tag), format: formatOf(texts), name: isolated }
+  return {
+    texts,
+    choiceRule,
+    counting: await loadCounting(texts.tag),
+    rules: await loadTexts(texts.tag),
+    format: formatOf(texts),
+    name: isolated,
+  }
 }
 
 /** Draws what voters read before the questions. */
@@ -82,6 +92,7 @@ export function questionsHtml(
         sentences([
           ...statedSeats(words, question),
           ...ruleLines(question, rules?.questions[i], wordsFor(rules, words)),
+          ...tieRules(question, { ...words.format, texts: words.counting, name: words.name }),
         ]),
         sentences(impliedLines(question, rules?.questions[i], words)),
       ]),

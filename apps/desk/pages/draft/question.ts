@@ -10,6 +10,7 @@ import {
   bareOf,
   type DraftAnswer,
   type DraftQuestion,
+  drawsLot,
   fieldsIn,
   isCounted,
   linesOf,
@@ -35,18 +36,20 @@ import {
   abstainButton,
   cannotWinField,
   costField,
+  countedTieFields,
+  countedTiesFrom,
   decisionFields,
   decisionFrom,
   mistakesField,
   mistakesFrom,
   rareDecisionFields,
-  tieOrderField,
-  tieOrderFrom,
 } from './rule-fields.ts'
 
 export interface QuestionsView extends FilesView {
   /** Whether the network's protocol version has rules and files. If not, the form has no fields for them. */
   readonly hasRules: boolean
+  /** Whether a lot can decide the ties of rankings and grades. */
+  readonly hasLots?: boolean
   /** The submitted form, if the page answers one. */
   readonly form?: Form
 }
@@ -92,8 +95,7 @@ export function questionPart(texts: Texts, i: number, view: QuestionsView): Html
     !isMotion && rule,
     ruled && decisionFields(ruled),
     isCounted(asked) &&
-      asked.tieOrder !== undefined &&
-      tieOrderField(texts, `ties-${number}`, asked.tieOrder, errors),
+      countedTieFields({ texts, number, errors }, asked, view.hasLots ? drawsLot(asked, draft) : undefined),
     foldedFields(t.more, [
       isMotion && rule,
       hasLists && remark(textOf((all) => all.draft['lists-need-candidate'], texts.tag)),
@@ -203,8 +205,7 @@ export function questionFrom(form: Form, number: number, language: string): Draf
     const blank = form.text(`blank-${number}`) === 'yes'
     return { ...wording, blank, min, max, ...decisionFrom(form, number, rows) }
   }
-  const tieOrder = tieOrderFrom(form, `ties-${number}`, number)
-  const counted = { ...wording, ...(tieOrder.length > 0 && { tieOrder }), ...mistakesFrom(form, number) }
+  const counted = { ...wording, ...countedTiesFrom(form, number), ...mistakesFrom(form, number) }
   if (has('grades'))
     return {
       method: 'majority-judgment',

@@ -214,19 +214,39 @@ function tieFields(
   ])
 }
 
-/** Draws the field for the order in which answers win a tie. */
-export function tieOrderField(
-  { decision: t }: Texts,
-  name: string,
-  order: unknown,
-  errors: FieldErrors,
+/** Draws the rule for ties in a ranking or in grades. `isByLot` is undefined if the network has no lots. */
+export function countedTieFields(
+  { texts, number, errors }: Pick<QuestionView, 'texts' | 'number' | 'errors'>,
+  { tieOrder }: CountedQuestion,
+  isByLot: boolean | undefined,
 ): Html {
+  const t = texts.decision
+  const name = `ties-${number}`
+  const lot = isByLot === undefined ? [] : (['lot'] as const)
+  const chosen = tieOrder !== undefined ? 'typed' : isByLot ? 'lot' : 'answer-order'
+  return block({ class: 'optional' }, [
+    choiceOf(name, t.ties, [...lot, 'answer-order', 'typed'], t.tieRules, chosen),
+    block({ class: 'if-typed' }, tieOrderField(texts, name, tieOrder, errors)),
+  ])
+}
+
+/** Reads the fields that `countedTieFields` draws. */
+export function countedTiesFrom(form: Form, number: number): Pick<CountedQuestion, 'lot' | 'tieOrder'> {
+  const name = `ties-${number}`
+  const chosen = form.text(name)
+  if (chosen === 'lot' || chosen === 'answer-order') return { lot: chosen === 'lot' }
+  const tieOrder = tieOrderFrom(form, name, number)
+  return chosen === 'typed' || tieOrder.length > 0 ? { tieOrder } : {}
+}
+
+/** Draws the field for the order in which answers win a tie. */
+function tieOrderField({ decision: t }: Texts, name: string, order: unknown, errors: FieldErrors): Html {
   const value = [order].flat().map(textIn).join('\n')
   return field({ name: `${name}-order`, label: t.tieOrder, hint: t.tieOrderHint, value, lines: 4 }, errors)
 }
 
 /** Reads that field, without the answer that the clerk is removing from question `number`. */
-export function tieOrderFrom(form: Form, name: string, number: number): readonly string[] {
+function tieOrderFrom(form: Form, name: string, number: number): readonly string[] {
   const [, removed = ''] = new RegExp(`^remove-(answer-${number}-\\d+)$`).exec(form.text('does')) ?? []
   return linesOf(form.text(`${name}-order`)).filter((answer) => answer !== form.text(removed))
 }

@@ -1,11 +1,12 @@
 /** The page on which registrars declare results. The first of them records the lots for any ties. */
 import { answerNames } from '../../../../client/rules/index.ts'
+import { caveatLines } from '../../../../client/verdict/index.ts'
 import { seatOf } from '../../../../core/ledger/index.ts'
 import type { AnyPlan } from '../../../office/changes/plan.ts'
 import { faultOfReason } from '../../../office/changes/requests.ts'
 import type { Family } from '../../../office/changes/scope.ts'
 import { idOf } from '../../../office/changes/standing.ts'
-import { type Contest, planDeclaration } from '../../../office/ending/declaration.ts'
+import { type Contest, contestsOf, planDeclaration } from '../../../office/ending/declaration.ts'
 import { isFailure } from '../../../office/error.ts'
 import { html, listed, userText } from '../../../office/html.ts'
 import type { Problem } from '../../../office/problem.ts'
@@ -36,7 +37,8 @@ import { button, electionForm, field, foldedFields, hidden } from '../frame/fiel
 import { problemHtml } from '../frame/problem.ts'
 import { PLAN_FIELD, signingPage } from '../frame/signing.ts'
 import { type FieldErrors, linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
-import { decisionHtml, viewOf } from '../results/tables.ts'
+import { decisionHtml, verdictWords, viewOf } from '../results/tables.ts'
+import { differenceScreen } from './difference.ts'
 import { type Drawn, drawnIn, lotScreen, NONE_DRAWN, nextTie, withAnswer } from './lot.ts'
 import { askedFor, signedHtml, signingAt } from './parts.ts'
 
@@ -87,7 +89,7 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   const isOwn = query.own !== undefined || form?.names.includes('drawn')
   const own = paragraph(link(linkTo('declare', { election: uuid, own: 'yes' }), t.other))
   if (isOwn || asked.open.length + asked.signed.length === 0)
-    return ownDeclaration(request, election, family, form)
+    return ownAcceptance(request, election, family, form)
   if (asked.open.length === 0) return { title, body: await signedHtml(request, election, asked) }
   try {
     const plan = planSignature(family, idOf(asked.open[0]![0]!), { publicKey }, { now })
@@ -98,13 +100,36 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   }
 }
 
-/** Asks for the lot of each tie in turn, and then shows the plan. */
-async function ownDeclaration(
+/** Asks for a reason to accept uncertain ballots, if they could change a verdict, and then goes on. */
+async function ownAcceptance(
   request: PageRequest,
   election: DeskElection,
   family: Family,
   form?: Form,
 ): Promise<PageResponse> {
+  const { texts } = request
+  const { acceptance: earlier = '', ...drawn } = drawnIn(form)
+  const uncertain = contestsOf(family).filter(({ isUncertain }) => isUncertain)
+  if (uncertain.length === 0) return ownDeclaration(request, election, family, drawn, form)
+  const isAnswer = form?.names.includes('acceptance')
+  const acceptance = isAnswer ? form!.text('acceptance') : earlier
+  const fault = faultOfReason(acceptance)
+  if (fault === undefined) return ownDeclaration(request, election, family, { ...drawn, acceptance }, form)
+  const stale = form?.text(PLAN_FIELD) ? { '': texts.signing.changed } : {}
+  const errors = isAnswer ? { acceptance: texts.plans[fault] } : stale
+  return differenceScreen(request, election.uuid, uncertain, acceptance, errors)
+}
+
+/** Asks for the lot of each tie in turn, and then shows the plan. */
+async function ownDeclaration(
+  request: PageRequest,
+  election: DeskElection,
+  family: Family,
+  answers: Drawn,
+  form?: Form,
+): Promise<PageResponse> {
+  const { acceptance } = answers
+  const acceptsDifference = acceptance !== undefined
   const { texts, now } = request
   const { uuid, situation } = election
   const t = texts.ending
@@ -115,16 +140,16 @@ async function ownDeclaration(
     planDeclaration(
       family,
       { publicKey: situation.registrar! },
-      { lots, leavesTies: true, reason: reason || undefined, now },
+      { lots, leavesTies: true, acceptsDifference, reason: acceptance ?? (reason || undefined), now },
     )
-  let drawn = drawnIn(form)
+  let drawn = answers
   let errors: FieldErrors = form?.text(PLAN_FIELD) ? { '': texts.signing.changed } : {}
   try {
     planWith(drawn)
   } catch (error) {
     // Corrected paper totals have changed a tie since the clerk recorded its lot.
     if (!isFailure(error, 'lot-unfit')) throw error
-    drawn = NONE_DRAWN
+    drawn = { ...NONE_DRAWN, acceptance }
   }
   const answered = nextTie(planWith(drawn).contests, drawn)
   if (form && answered?.key === form.text('tie')) {
@@ -147,7 +172,7 @@ async function ownDeclaration(
   const page = await signing(
     request,
     election,
-    { plan, fields, more: [foldedFields(t.addRemark, remark), again] },
+    { plan, fields, more: [!acceptsDifference && foldedFields(t.addRemark, remark), again] },
     form,
   )
   return 'body' in page ? { ...page, errors: { ...page.errors, ...wrong } } : page
@@ -173,8 +198,11 @@ async function signing(
     await decisionHtml(texts, decision),
   ])
   const title = titleOf(request, election)
+  const words = await verdictWords(texts, isolated)
+  const caveats = new Set(contests.flatMap(({ decision }) => caveatLines(decision, words)))
   const summary = [
     verdicts.length > VERDICTS_MAX ? details(t.verdicts({ count: verdicts.length }), verdicts) : verdicts,
+    [...caveats].map((line) => paragraph(lineHtml(line))),
     contests.map((one) => lotsHtml(request, one)),
     reason !== '' && facts([[t.remark, userText(reason)]]),
     paragraph(t.declare),

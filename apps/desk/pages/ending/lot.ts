@@ -12,6 +12,7 @@ const NUMBER = z.int().min(0)
 const DRAWN = z.object({
   lots: z.record(z.string(), z.array(z.object({ question: NUMBER, order: z.array(NUMBER) }))),
   left: z.array(z.string()),
+  acceptance: z.string().optional(),
 })
 
 /** The clerk's answers so far. They travel in the form, so a second window cannot change them. */
@@ -19,6 +20,8 @@ export interface Drawn {
   readonly lots: DrawnLots
   /** The keys of the ties that are to stay open. */
   readonly left: readonly string[]
+  /** The public reason for which the clerk accepts uncertain ballots. */
+  readonly acceptance?: string | undefined
 }
 
 export const NONE_DRAWN: Drawn = { lots: {}, left: [] }

@@ -10,6 +10,7 @@ import {
   applies,
   closingOf,
   type ElectionRecord,
+  leftOutCount,
   statusOf,
   votersOnPaper,
 } from '../../../../core/ledger/index.ts'
@@ -133,7 +134,7 @@ export function recordHtml(
 ): Html {
   const t = texts.afterwards.result
   const kept = after.record
-  const number = formatOf(texts).number(record.ballots - (record.paper?.leftOut ?? 0))
+  const number = formatOf(texts).number(record.ballots - leftOutCount(record))
   const recounting = (text: string, kind?: 'secondary'): Html =>
     electionForm('result', uuid, actions(button(text, 'recount', kind)))
   if (kept === undefined || !isCurrent(after, record))

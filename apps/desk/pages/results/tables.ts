@@ -16,6 +16,7 @@ import {
   type ResultView,
   resultView,
   turnoutShare,
+  type VerdictWords,
   type VotesTable,
 } from '../../../../client/verdict/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
@@ -28,12 +29,17 @@ import { workbook } from '../../../office/spreadsheet.ts'
 import { heading } from '../frame/components.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
 
+/** Loads the words of verdicts in the desk's language. */
+export async function verdictWords(texts: LocalTexts, name: (name: string) => string): Promise<VerdictWords> {
+  return { ...(await loadVerdictTexts(texts.tag)), format: formatOf(texts), name }
+}
+
 export async function viewOf(
   texts: LocalTexts,
   decision: Decision,
   name: (name: string) => string,
 ): Promise<ResultView> {
-  return resultView(decision, { ...(await loadVerdictTexts(texts.tag)), format: formatOf(texts), name })
+  return resultView(decision, await verdictWords(texts, name))
 }
 
 /** Draws each question's verdict and figures, and then the turnout. */

@@ -77,7 +77,9 @@ export function outcomeScreen(words: Words, outcome: RecountFindings, again: () 
 function leftOutOf({ texts: { recount }, format }: Words, { record, isWhole }: RecountFindings): Child {
   const revoked = record?.changes?.leftOut ?? 0
   const onPaper = (record?.paper?.leftOut ?? 0) - revoked
+  const sealed = record?.reconciliation?.sealed
   const sentences = [
+    ...(sealed ? [recount.sealed({ number: format.number(sealed.ballots) })] : []),
     ...(onPaper > 0 ? [recount.leftOut({ ballots: format.number(onPaper), count: onPaper })] : []),
     ...(revoked > 0 ? [recount.revoked({ ballots: format.number(revoked) })] : []),
   ]

@@ -31,6 +31,7 @@ export function checkScreen(visit: Visit): Screen {
       skipped > 0 && paragraph(texts.skipped({ count: skipped })),
       choicesOf(visit, (place) => changeButton(visit, place)),
       secrecy && paragraph(secrecy),
+      visit.notices?.minimum(),
       custodyWarning(visit),
       isOneBallot(visit) && paragraph(texts.againUntilEnd),
       strong(memory.standing === 'voted' ? texts.replaces : texts.notYet),

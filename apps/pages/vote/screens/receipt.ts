@@ -114,14 +114,21 @@ async function checkCode(visit: Visit, credential: string): Promise<void> {
     const { isStruckOff, tracker, whyInvalid } = found
     if (whyInvalid !== undefined) return refuse((texts) => texts.invalid[whyInvalid])
     const kind = isStruckOff ? 'struckOffBallot' : tracker === undefined ? 'noBallot' : 'codeCounts'
-    visit.frame.show(() => answer(visit, isVoid(found) ? 'cancelled' : kind))
+    visit.frame.show(() => answer(visit, isVoid(found) ? 'cancelled' : found.isSealed ? 'sealed' : kind))
   } catch (error) {
     if (visit.step === step) refuse(() => errorText(error, visit.common()))
   }
 }
 
 /** The state of a ballot. Each value is also the name of the text that the page shows for that state. */
-export type Verdict = 'counts' | 'replaced' | 'struckOffBallot' | 'missing' | 'cancelled' | 'revoked'
+export type Verdict =
+  | 'counts'
+  | 'replaced'
+  | 'struckOffBallot'
+  | 'missing'
+  | 'cancelled'
+  | 'revoked'
+  | 'sealed'
 
 /** Returns whether a ballot counts, or why it does not, according to the network's certified answer. */
 export function verdictOf(standing: Standing | undefined): Verdict {
@@ -129,6 +136,7 @@ export function verdictOf(standing: Standing | undefined): Verdict {
   if (standing?.whyInvalid !== undefined) return 'revoked'
   if (standing?.isStruckOff === true) return 'struckOffBallot'
   if (standing?.isOnBoard !== true) return 'missing'
+  if (standing.isSealed) return 'sealed'
   return standing.counts ? 'counts' : 'replaced'
 }
 

@@ -201,6 +201,7 @@ function statusLines(way: Way, paper: OwnPaper): readonly Child[] {
   if (status.whyInvalid !== undefined) return [strong(common.invalid[status.whyInvalid])]
   if (!status.isOnRoll) return [strong(texts.notListed)]
   if (status.isStruckOff) return [strong(common.struckOff), paragraph(common.struckOffWrong)]
+  if (status.isSealed) return [strong(common.sealed), paragraph(common.sealedHelp)]
   if (ownCounts(way, paper)) return [strong(common.doneHelp)]
   const other = arrivalOf(way, paper) === undefined ? common.codeCounts : common.replaced
   if (status.tracker !== undefined) return [strong(other), paragraph(texts.notFromHere)]

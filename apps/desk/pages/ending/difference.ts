@@ -1,0 +1,37 @@
+/** The form in which a registrar accepts uncertain ballots that could change a verdict. */
+import { uncertainLines } from '../../../../client/verdict/index.ts'
+import { type Contest, isVoidable } from '../../../office/ending/declaration.ts'
+import { userText } from '../../../office/html.ts'
+import { isolated } from '../../../office/report/words.ts'
+import { actions, details, heading, lead, link, list, paragraph } from '../frame/components.ts'
+import { button, electionForm, field, hidden } from '../frame/fields.ts'
+import { type FieldErrors, linkTo, type PageRequest, type Screen } from '../page.ts'
+import { decisionHtml, verdictWords } from '../results/tables.ts'
+
+/** Shows the uncertain ballots of these contests, and the ways to an end. `typed` is the clerk's reason. */
+export async function differenceScreen(
+  { texts }: PageRequest,
+  uuid: string,
+  contests: readonly Contest[],
+  typed: string,
+  errors: FieldErrors,
+): Promise<Screen> {
+  const t = texts.ending.difference
+  const words = await verdictWords(texts, isolated)
+  const parts = contests.map(async (contest) => {
+    const { election, decision } = contest
+    return [
+      decision.questions.map((one) => one.isUncertain && heading(userText(one.question.question))),
+      list(uncertainLines(decision, words)),
+      details(texts.ending.figures, await decisionHtml(texts, decision)),
+      isVoidable(contest) && paragraph(link(linkTo('change', { election, act: 'void' }), t.void)),
+    ]
+  })
+  const form = electionForm('declare', uuid, [
+    hidden('drawn', ''),
+    field({ name: 'acceptance', label: t.reason, hint: texts.plans.reasonHint, value: typed }, errors),
+    actions(button(t.accept, 'accept')),
+  ])
+  const body = [lead(words.verdict.gaps.uncertain), paragraph(t.story), await Promise.all(parts), form]
+  return { title: t.title, errors, body }
+}

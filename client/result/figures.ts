@@ -4,7 +4,7 @@
  */
 
 import type { AnyQuestion, Counts } from '../../core/election/index.ts'
-import type { Organiser, Rules } from '../../core/election/rules/index.ts'
+import type { Organiser, Quorum, Rules } from '../../core/election/rules/index.ts'
 import type { Lot, PaperTotals, UncertainBallots, Withdrawal } from '../../core/ledger/index.ts'
 import type { Numbers } from '../counting/counted.ts'
 import type { Gap } from './gap.ts'
@@ -59,6 +59,12 @@ export interface Figures {
 export type Finality =
   | { readonly status: 'provisional' }
   | { readonly status: 'declared'; readonly time: number; readonly remark: string }
+
+export interface QuorumFigures {
+  readonly counts: Quorum['counts']
+  readonly needed: bigint
+  readonly reached: bigint
+}
 
 /** The figures of voting on paper. */
 export interface PaperFigures {

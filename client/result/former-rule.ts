@@ -2,8 +2,7 @@
  * The cases in which paper ballots withhold the verdict of an election that was drafted before protocol
  * version 6. Declared results depend on them, so they never change. `../verdict/uncertain.ts` replaces them.
  */
-import type { QuorumFigures } from '../verdict/types.ts'
-import type { Figures } from './figures.ts'
+import type { Figures, QuorumFigures } from './figures.ts'
 import type { Gap } from './gap.ts'
 
 /** Returns the gap that the paper ballots of an election, or of a poll's electorates, have by this rule. */

@@ -34,6 +34,7 @@ import {
   isQuorumInDoubt,
   lacksPaperDetails,
   type NumbersResult,
+  type QuorumFigures,
   resultModel,
   statedEligible,
   type VotesResult,
@@ -48,7 +49,6 @@ import type {
   Decision,
   NoDecision,
   NoVerdict,
-  QuorumFigures,
 } from './types.ts'
 import { type Bounds, boundsOf, canChangeQuorum, type Tally } from './uncertain.ts'
 

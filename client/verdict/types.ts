@@ -1,6 +1,6 @@
 /** The types of a decision: an election's result with the verdict on each question. */
 
-import type { BasePart, Majority, QuestionRule, Quorum, Rules } from '../../core/election/rules/index.ts'
+import type { BasePart, Majority, QuestionRule, Rules } from '../../core/election/rules/index.ts'
 import type {
   BudgetVerdict,
   ListsVerdict,
@@ -9,7 +9,14 @@ import type {
 } from '../../core/election/verdict/index.ts'
 import type { Withdrawal } from '../../core/ledger/index.ts'
 import type { Counted } from '../counting/counted.ts'
-import type { ElectionResult, Finality, Gap, NumbersResult, VotesResult } from '../result/index.ts'
+import type {
+  ElectionResult,
+  Finality,
+  Gap,
+  NumbersResult,
+  QuorumFigures,
+  VotesResult,
+} from '../result/index.ts'
 import type { NamedBase } from '../rules/index.ts'
 import type { Uncertainty } from './json-types.ts'
 
@@ -33,12 +40,6 @@ export interface Decision extends ElectionResult {
   readonly offRoll: bigint
   /** Whether the verdict relies on a stated number or weight of eligible voters that the record contradicts. */
   readonly isWeightUnderstated: boolean
-}
-
-export interface QuorumFigures {
-  readonly counts: Quorum['counts']
-  readonly needed: bigint
-  readonly reached: bigint
 }
 
 export type DecidedQuestion = DecidedVotes | DecidedNumbers

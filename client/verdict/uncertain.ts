@@ -10,9 +10,8 @@
  */
 import { sumOf } from '../../core/election/verdict/index.ts'
 import { MAX_TOTAL_WEIGHT } from '../../core/ledger/index.ts'
-import { type ElectionResult, type Figures, resultModel } from '../result/index.ts'
+import { type ElectionResult, type Figures, type QuorumFigures, resultModel } from '../result/index.ts'
 import type { Uncertainty } from './json-types.ts'
-import type { QuorumFigures } from './types.ts'
 
 /** The maximum weights of the ballots that a result should not have, and that it lacks. */
 interface Weights {

@@ -27,7 +27,7 @@ const TARGETS = ['core/ledger', 'core/election/verdict', 'client/verdict', 'clie
 const ROUNDS: readonly RegExp[] = [
   // The test of the bundle reads the source from disk, so it cannot see a mutant.
   /^test\/(?:unit\/(?:ledger|client)\/(?!bundle)|vectors\/)/,
-  /^test\/property\/(?:answers|evidence|governance|growth|id-sets|ledger|light|list-trees|outline|place-sets|verdicts)/,
+  /^test\/property\/(?:answers|evidence|governance|growth|id-sets|ledger|light|list-trees|outline|place-sets|uncertain|verdicts)/,
   /^test\/unit\/(?:storage|node|office|web|cli)\//,
 ]
 const CACHE = join(ROOT, '.cache/mutation')

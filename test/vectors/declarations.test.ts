@@ -9,6 +9,7 @@ import { trustOf } from '../../apps/office/network.ts'
 import { verifyDeclaration } from '../../apps/office/report/declaration.ts'
 import { describeDifference } from '../../apps/office/report/declaration-difference.ts'
 import { wordsIn } from '../../apps/office/report/layout-1/words.ts'
+import { MESSAGES } from '../../apps/office/report/layout-2/messages.ts'
 import type { Trust } from '../../client/index.ts'
 import { toHex } from '../../core/base/index.ts'
 import { sha256 } from '../../core/crypto/index.ts'
@@ -80,6 +81,13 @@ describe('layout 1', () => {
       toHex(sha256(JSON.stringify(all))),
       '16ac810c9c06684d861e6b6a035bbf9dba21f7fdfcccb127d7ea40b90e5dcaf2',
     )
+  })
+})
+
+describe('layout 2', () => {
+  it('keeps every message', () => {
+    const all = JSON.stringify(MESSAGES, (_, value) => (typeof value === 'function' ? value('…') : value))
+    assert.equal(toHex(sha256(all)), 'ae3e2301ee515a2c262ba46594e52f337b6522606a23f958405b9bf5004e3324')
   })
 })
 

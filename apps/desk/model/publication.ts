@@ -15,13 +15,20 @@ import type { Session } from '../../office/offices.ts'
 import type { Approved } from '../../office/plan.ts'
 import { readStructured } from '../../office/reading/structured.ts'
 import { RELEASE_WITHIN } from '../limits.ts'
-import { accessOf, type DraftContent, draftContent, paperAnswer, papersFile } from '../store/draft.ts'
+import {
+  accessOf,
+  type DraftContent,
+  draftContent,
+  paperAnswer,
+  papersFile,
+  withLots,
+} from '../store/draft.ts'
 import type { ElectionFolder } from '../store/election.ts'
 import type { Desk } from './desk.ts'
 import { lacksEligible, leastBallotsOf } from './draft.ts'
 import { keepGroups } from './groups.ts'
 import type { DeskElection } from './situation.ts'
-import { planContext, surroundingsOf, takesEndings } from './surroundings.ts'
+import { planContext, surroundingsOf, takesEndings, takesLots } from './surroundings.ts'
 import { hasList, viewList } from './voters/list.ts'
 
 /**
@@ -63,6 +70,7 @@ export async function planDraft(
   const context = { ...(await planContext(desk, draft, folder.path)), listed, listedScale }
   if (!journal.isPublishing && (await takesEndings(desk)))
     draft = withEnding(draft, applies('reconciliation', (await surroundingsOf(desk)).version))
+  if (!journal.isPublishing && (await takesLots(desk))) draft = withLots(draft)
   const file = draft.paperHeads
     ? papersFile(draft)
     : { ...draft, ...(draft.electorates && { uuid: undefined }) }

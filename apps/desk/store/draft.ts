@@ -55,7 +55,7 @@ export function withLots(draft: DraftContent): DraftContent {
     const bare = bareOf(question)
     return isCounted(bare) && drawsLot(bare, draft) ? { ...question, lot: true } : question
   })
-  return { ...draft, questions }
+  return draftContent.parse({ ...draft, questions })
 }
 
 /** An answer with what voters see beside it. Paths of files count from the draft's folder. */

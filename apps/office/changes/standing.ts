@@ -118,7 +118,8 @@ export function agreementOn({ record, request, whole }: AnyRequested): Agreed | 
       return ending?.release
     case 'declare': {
       const made = ending?.declaration
-      return made && isSameAct(act, { ...act, lots: made.lots }) ? made : undefined
+      const isAlike = act.acceptsDifference === record.reconciliation?.isAccepted
+      return made && isAlike && isSameAct(act, { ...act, lots: made.lots }) ? made : undefined
     }
     case 'totals': {
       const totals = agreedTotals(record)

@@ -44,11 +44,13 @@ function detailLines(act: WholeAct, { draft }: AnyRequested['record'], genesis: 
       return [`Voters: ${act.voters.length + act.tickets.length}`]
     case 'totals':
       return [`Paper ballots: ${act.totals.ballots}`]
-    case 'declare':
-      return act.lots.map(({ question, order }) => {
+    case 'declare': {
+      const lots = act.lots.map(({ question, order }) => {
         const names = order.map((answer) => [draft.questions[question]?.answers[answer]].flat()[0])
         return `Lot for question ${question + 1}, in the order of winning: ${names.join(', ')}`
       })
+      return act.acceptsDifference ? ['It accepts the uncertain ballots.', ...lots] : lots
+    }
     case 'succeed': {
       // A trustee with new keys keeps its name.
       const named = (key: Uint8Array): string =>

@@ -11,6 +11,7 @@ import {
   declareAll,
   declareMayor,
 } from '../../support/client/declared.ts'
+import { aLateList } from '../../support/client/uncertain-scenes.ts'
 import {
   ADA,
   aMeetingWithCodes,
@@ -95,6 +96,19 @@ describe("the observers' page when plans change", () => {
         )
       })
     })
+
+  it('shows the figures of a voided result, and no verdict', async () => {
+    const chain = aChain()
+    const uuid = aLateList(chain)
+    change(chain, uuid, { kind: 'cancel' })
+    await visiting(chain, async (page) => {
+      await page.goto(`${page.url()}#${uuid}`)
+      const text = await sees(page, 'have voided this result', 'without a struck-off voter: 2')
+      await page.screenshot({ path: '/tmp/verdict-1.png', fullPage: true }) // SHOT
+      assert.match(text, /Yes\D+2\D+2\D+4/)
+      assert.doesNotMatch(text, /motion is carried\./)
+    })
+  })
 
   it('shows the wait for the release, a provisional tie, and the declared result with its lot', async () => {
     const { chain, uuid } = aClosedMayor()

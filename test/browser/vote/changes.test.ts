@@ -23,7 +23,14 @@ import {
 import { aWebPeer } from '../../support/client/web-peers.ts'
 import { atSecond, RANGE } from '../../support/ledger/changes.ts'
 import { RULED_QUESTIONS } from '../../support/ledger/companions.ts'
-import { aChain, aChainOfVersion, extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
+import { releaseAndCount } from '../../support/ledger/endings.ts'
+import {
+  aChain,
+  aChainOfVersion,
+  closeElection,
+  extend,
+  type TestChain,
+} from '../../support/ledger/ledger-builders.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
 import { servePages } from '../results/chain-site.ts'
 import { assertVotersScreen, atHeading } from './screen.ts'
@@ -193,6 +200,28 @@ describe("the voters' page when plans change", () => {
       declareMayor(chain, uuid)
       await open(uuid)
       await sees(page, 'Result declared', 'See the result')
+    }))
+
+  it('names the minimum before the casting, and later says that the ballot stayed sealed', () =>
+    visiting(async (chain, page, open) => {
+      const uuid = openWithCodes(chain, { provisions: { paper: true, release: true, leastBallots: 2 } })
+      await open(`${uuid}/${ADA}`)
+      await start(page)
+      await chooseYes(page)
+      await sees(page, 'count only if there are at least 2')
+      await page.screenshot({ path: '/tmp/verdict-2.png', fullPage: true }) // SHOT
+      await assertVotersScreen(page, 'minimum')
+      await press(page, 'Cast my ballot')
+      await page.locator('.done').waitFor()
+      closeElection(chain, uuid)
+      releaseAndCount(chain, uuid)
+      for (const way of ['first', 'last'] as const) {
+        await open(`${uuid}/${ADA}`)
+        await press(page, 'Check my ballot')
+        await page.locator('main form .actions button')[way]().click()
+        await atHeading(page, 'Your ballot stayed sealed')
+      }
+      await page.screenshot({ path: '/tmp/verdict-3.png', fullPage: true }) // SHOT
     }))
 
   it('says why a count has failed', () => {

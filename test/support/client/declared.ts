@@ -68,11 +68,11 @@ export function aClosedMayor(chain: TestChain = aChain()): {
   return { chain, uuid }
 }
 
-/** Counts {@link aClosedMayor}. Three paper ballots, one more than voters struck off, make it a tie of 3:3. */
+/** Counts {@link aClosedMayor}. Two paper ballots, one of them invalid, make it a tie of 2:2. */
 export function countMayor(chain: TestChain, uuid: string): void {
   release(chain, uuid)
   decrypt(chain, uuid)
-  const totals = { ballots: 3, counts: [[1n, 2n]], details: { weight: 3n, invalid: [0n], numbers: [[]] } }
+  const totals = { ballots: 2, counts: [[0n, 1n]], details: { weight: 2n, invalid: [1n], numbers: [[]] } }
   for (const name of SIGNERS) extend(chain, [aPaperCount(chain, uuid, name, totals)])
 }
 

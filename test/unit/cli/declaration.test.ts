@@ -90,8 +90,8 @@ describe('the declaration of a result', () => {
       for (const part of [
         /Declaration of the result Mayor Voting from 2025-01-01 02:00 \(Europe\/Athens\)/,
         /The lot decides for Ben.*The lot gave this order: Ben, Ada\./,
-        /Ada 2 1 3 .*Ben elected 1 2 3 /,
-        /Electronic ballots that count 3 Voters struck off 2 .*Paper ballots 3 /,
+        /Ada 2 0 2 .*Ben elected 1 1 2 /,
+        /Electronic ballots that count 3 Voters struck off 2 .*Paper ballots 2 /,
         /declared this result on 2025-01-01 02:00.*One &lt;b&gt;voter.*registrars: registrar 1, registrar 2 /,
         new RegExp(
           `${uuid}.*${toHex(recordOf(chain, uuid).board!.hash)} Block ${chain.blocks.length},.*Annex`,

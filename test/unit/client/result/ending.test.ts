@@ -108,7 +108,7 @@ describe('a strike that is half signed at the closing', () => {
     // Seven ballots do not exceed the roll, and would carry the motion 4:3.
     agree(scene, { kind: 'totals', totals: yesOnPaper(2) })
     extend(chain, [], atSecond(500_000))
-    assert.equal(outcomeOf(decisionOf(scene)), 'strikes')
+    assert.equal(outcomeOf(decisionOf(scene)), 'uncertain')
     const { doubts } = reconciliationView(reconciliationOf(recordOf(chain, uuid)), WORDS)
     assert.match(
       doubts.join(' '),

@@ -1,0 +1,78 @@
+/** Uncertain ballots with weights, a quorum, or several electorates. */
+import { strict as assert } from 'node:assert'
+import { addFigures, type Figures, turnoutOf } from '../../../../client/index.ts'
+import { decide } from '../../../../client/verdict/index.ts'
+import type { UncertainBallots } from '../../../../core/ledger/index.ts'
+import { MOTION } from '../../../support/client/ending-scenes.ts'
+
+/** Five voters give `yes` to 10 votes online, and four give 10 to 10 on paper. */
+function ward(yes: bigint, doubt?: Partial<UncertainBallots>, quorum?: number): Figures {
+  const { surplus = 0, missing = 0, sealed = 0 } = doubt ?? {}
+  const usual = { surplus, missing, sealed, sealedWeight: 0n, weightDifference: BigInt(surplus - missing) }
+  const totals = { ballots: 4, counts: [[10n, 10n]], details: { weight: 20n, invalid: [0n], numbers: [[]] } }
+  return {
+    ...{ uuid: '', name: '', description: '', ballots: 5 + sealed, voted: 5, votedWeight: yes + 10n },
+    questions: [{ question: 'Build?', answers: ['Yes', 'No'], min: 1, max: 1, blank: false }],
+    rules: { questions: [MOTION], ...(quorum && { quorum: { counts: 'people', needs: quorum } }) },
+    roll: { voters: 20, totalWeight: 200n, isWeighted: true },
+    result: [[yes, 10n]],
+    paper: { struck: 4 - surplus + missing, undecided: 0, leftOut: 0, totals },
+    ...(doubt && { uncertain: { ...usual, ...doubt } }),
+    isReconciled: true,
+  }
+}
+
+function outcomeOf(...wards: readonly Figures[]): string {
+  const { verdict } = decide(addFigures(wards)!).questions[0]!
+  return verdict.kind === 'withheld' ? verdict.gap : verdict.status
+}
+
+describe('uncertain ballots', () => {
+  for (const [name, doubt, swing] of [
+    ['a surplus', { surplus: 1, weightDifference: 7n }, 7n],
+    ['a missing ballot', { missing: 1, weightDifference: -6n }, 6n],
+    ['a sealed ballot', { sealed: 1, sealedWeight: 9n }, 9n],
+    ['equal numbers with unequal weights', { weightDifference: 1n }, 39n],
+    ['a surplus that weighs nothing', { surplus: 1, weightDifference: 0n }, 40n],
+    ['a surplus of unknown weight', { surplus: 1, weightDifference: undefined }, 20n],
+    ['a missing ballot of unknown weight', { missing: 1, weightDifference: undefined }, 90n],
+  ] as const)
+    it(`can undo a lead of ${swing} votes and no more: ${name}`, () => {
+      assert.equal(outcomeOf(ward(10n + swing, doubt)), 'uncertain')
+      assert.equal(outcomeOf(ward(11n + swing, doubt)), 'carried')
+    })
+
+  it('can decide a quorum of people in both directions', () => {
+    for (const [doubt, fewest] of [
+      [{ surplus: 2 }, 7],
+      [{ missing: 2 }, 9],
+      [{ sealed: 2 }, 9],
+      [{ weightDifference: 1n }, 8],
+    ] as const)
+      assert.deepEqual(
+        [0, 1, 2, 3].map((more) => outcomeOf(ward(90n, doubt, fewest + more))),
+        ['carried', 'uncertain', 'uncertain', 'no-quorum'],
+      )
+  })
+
+  it('do not cancel out between electorates', () => {
+    assert.equal(outcomeOf(ward(12n, { surplus: 1 }), ward(10n, { missing: 1 })), 'uncertain')
+  })
+
+  it('do not count as replaced if they are sealed', () => {
+    assert.equal(turnoutOf(addFigures([ward(9n), ward(9n, { sealed: 1 })])!).replaced, 0)
+  })
+
+  it('of a voided electorate are not added to a repeated one', () => {
+    const voided: Figures = { ...ward(11n, { surplus: 1 }), gap: 'voided' }
+    assert.deepEqual([outcomeOf(voided, voided), outcomeOf(voided, ward(3n))], ['voided', 'electorates'])
+    assert.deepEqual(addFigures([voided, ward(3n)])?.result, [[3n, 10n]])
+  })
+
+  it('can still withhold a clear verdict of protocol version 5, if a deadline cut off their strikes', () => {
+    const late = ward(90n, { surplus: 1 })
+    const cutOff: Figures = { ...late, paper: { ...late.paper!, isCutOff: true } }
+    const { isReconciled: _, ...older } = cutOff
+    assert.deepEqual([outcomeOf(cutOff), outcomeOf(older)], ['carried', 'strikes'])
+  })
+})

@@ -1,0 +1,72 @@
+/** Uncertain ballots and the ties of rankings at the desk. */
+import { strict as assert } from 'node:assert'
+import { aLateList, aTiedRanking } from '../../support/client/uncertain-scenes.ts'
+import { atADesk, type Reply } from '../../support/desk/desk.ts'
+import { formFields } from '../../support/desk/desk-drafts.ts'
+import { anEditor } from '../../support/desk/draft-editor.ts'
+import { visibleHtml } from '../../support/desk/page-rules.ts'
+import { SECOND } from '../../support/desk/registrar.ts'
+import { problemCodes } from '../../support/desk/signing.ts'
+import { ACCEPT, agreeOn } from '../../support/ledger/endings.ts'
+import { recordOf } from '../../support/ledger/ledger-builders.ts'
+
+const shown = ({ text }: Reply): string => visibleHtml(text).replace(/<[^>]*>/g, '')
+
+describe('the page that declares', () => {
+  it('asks for a reason to accept a difference, and then for the lot of a ranking', () =>
+    atADesk(async ({ browser, chain }) => {
+      const election = aTiedRanking(chain, true, [0, 1, 2, 3, 4])
+      const answer = ({ text }: Reply, typed: object) =>
+        browser.post('declare', { ...formFields(text), ...typed })
+      const asking = await browser.open(`declare?election=${election}`)
+      assert.match(shown(asking), /without a struck-off voter: 1.*Void the result/s)
+      assert.match((await answer(asking, { acceptance: '' })).text, /id="acceptance-mistake"/)
+      const preview = await answer(await answer(asking, { acceptance: 'A missed tick' }), { 'place-1': '1' })
+      assert.match(shown(preview), /Winner: Haddad.*Voss dropped out, by the lot.*A missed tick/s)
+      await browser.sign(preview)
+      const { act, reason } = recordOf(chain, election).requests!.waiting[0]!
+      assert.deepEqual(act, { ...act, acceptsDifference: true, lots: [{ question: 0, order: [1, 0] }] })
+      assert.equal(reason, 'A missed tick')
+    }))
+
+  it('shows the second registrar the difference that the first has accepted', () =>
+    atADesk(async ({ browser, chain }) => {
+      const election = aLateList(chain)
+      agreeOn(chain, election, ACCEPT, ['registrar 1'])
+      const preview = await browser.open(`declare?election=${election}`)
+      assert.deepEqual(problemCodes(preview), ['declares-difference'])
+      assert.match(shown(preview), /is carried.*without a struck-off voter: 2/s)
+      await browser.sign(preview)
+      assert.ok(recordOf(chain, election).reconciliation?.isAccepted)
+    }, SECOND))
+
+  it('shows a tie that the order of the answers has decided', () =>
+    atADesk(async ({ browser, chain }) => {
+      const preview = await browser.open(`declare?election=${aTiedRanking(chain, false)}`)
+      assert.match(shown(preview), /Winner: Voss.*Haddad dropped out, by the order of the answers/s)
+    }))
+})
+
+describe('the ties of a new ranking', () => {
+  for (const [title, protocolVersion, typed, hasLot] of [
+    ['go to a lot', 6, {}, true],
+    ['go to the first answer if the clerk says so', 6, { 'ties-1': 'answer-order' }, false],
+    ['go to the first answer in an older network', 5, {}, false],
+  ] as const)
+    it(title, () =>
+      atADesk(
+        async (scene) => {
+          const { election, press, publish } = await anEditor(scene, 'ranking')
+          await press('save', { 'answer-1-1': 'A', 'answer-1-2': 'B', 'answer-1-3': 'C', ...typed })
+          const review = await scene.browser.open(`publish?election=${election}`)
+          assert.match(shown(review), hasLot ? /a lot decides it/ : /listed first wins/)
+          await publish()
+          assert.equal(
+            /lot\W+true/.test(JSON.stringify(recordOf(scene.chain, election).draft.questions)),
+            hasLot,
+          )
+        },
+        { protocolVersion },
+      ),
+    )
+})

@@ -15,6 +15,7 @@ const NO_TEXTS: ReadonlySet<string> = new Set([
   'min',
   'max',
   'blank',
+  'lot',
   'registrarThreshold',
   'trusteeThreshold',
   'ballots',

@@ -30,7 +30,7 @@ describe('a motion that a late list of paper voters would carry', () => {
         const { stderr } = await as(1, ...declare, '--reason', 'A remark')
         assert.match(stderr, /difference-open.*--accept-difference/)
         assert.equal(stderr.includes('change cancel'), version === 6)
-        await says(as(1, ...declare, '--accept-difference'), /needs a public reason/, 2)
+        await says(as(1, ...declare, '--accept-difference'), /give a --reason/, 2)
         const asked = await says(as(1, ...declare, ...ACCEPT), /is carried.*accept the difference/s)
         await says(as(2, ...declare), /difference-open/, 1)
         await says(change(2, 'sign', uuid, idIn(asked)), /With your signature, you accept/)

@@ -10,6 +10,7 @@ import { TEXTS as RESULTS } from '../../../../apps/locales/compiled/results.ts'
 import { readLanguage, timeWriter } from '../../../../apps/office/letters/language.ts'
 import { clockTime, localTime } from '../../../../apps/office/local-time.ts'
 import { termsLines } from '../../../../apps/office/records/terms.ts'
+import { PLAIN_ENGLISH } from '../../../../client/counting/index.ts'
 import { ENGLISH_RULES } from '../../../../client/rules/index.ts'
 import { isoTime } from '../../../../core/base/index.ts'
 import { exchangeQuestion } from '../../../../core/election/internal.ts'
@@ -60,7 +61,7 @@ function withElection(ms: number, use: (commands: ChainCommands, rolls: () => nu
   })
 }
 
-const WORDS = { ...ENGLISH_RULES, texts: TEXTS, choiceRule: RESULTS.rule }
+const WORDS = { ...ENGLISH_RULES, texts: TEXTS, choiceRule: RESULTS.rule, counting: PLAIN_ENGLISH.texts }
 
 function atTheDesk(record: WithCompanion): string {
   return stack([ballotHtml(WORDS, record), termsHtml(TEXTS, record), doubtsHtml(TEXTS, record)]).text

@@ -14,6 +14,7 @@ import {
   type ElectionRecord,
   eligibleOf,
   isSameAct,
+  isStandIn,
   isVoterChange,
   isWholeAct,
   MAKER_SEAT,
@@ -23,9 +24,11 @@ import {
   provisionsOf,
   type Transaction,
   tooFewBallots,
+  vacantSeatsAt,
   verifyAuthor,
 } from '../../core/ledger/index.ts'
 import { PsephosError } from '../error.ts'
+import { readGovernance } from '../questions/offices.ts'
 import { type Reader, readTransaction } from '../reads.ts'
 import {
   type Agreement,
@@ -50,15 +53,22 @@ export function wrongUrn(detail: string): PsephosError {
  * Fetches the transaction of a registrar's act, and verifies that one of the election's registrars signed it.
  */
 export async function signedAct(reader: Reader, record: ElectionRecord, act: Act): Promise<Transaction> {
-  const name = `${NAMES[act.kind] ?? 'request'} in block ${act.height}`
+  const found = await transactionOf(reader, act)
+  if (seatOfAuthor(record, act) < 0) throw unsigned(act)
+  return found
+}
+
+async function transactionOf(reader: Reader, act: Act): Promise<Transaction> {
   // The transaction's id is its hash, so the transaction is the one from which the act was made.
   const found = await readTransaction(reader, fromHex(act.transaction ?? '', 32) ?? new Uint8Array(32))
   if (found === undefined || !('registrar' in found))
-    throw new PsephosError('untrusted-answer', `no peer shows the ${name}`)
-  if (seatOfAuthor(record, act) < 0 || !verifyAuthor(reader.trust.networkId, found).ok)
-    throw wrongUrn(`the ${name} is not signed by its registrar`)
+    throw new PsephosError('untrusted-answer', `no peer shows the ${actName(act)}`)
+  if (!verifyAuthor(reader.trust.networkId, found).ok) throw unsigned(act)
   return found
 }
+
+const actName = ({ kind, height }: Act): string => `${NAMES[kind] ?? 'request'} in block ${height}`
+const unsigned = (act: Act): PsephosError => wrongUrn(`the ${actName(act)} is not signed by its registrar`)
 
 const NAMES: Readonly<Partial<Record<Act['kind'], string>>> = {
   rollStrike: 'list of struck-off voters',
@@ -107,6 +117,7 @@ export async function verifyChanges(
 
 /**
  * `then` is the record with the seats as they were, because a succession needs no signature of its own seat.
+ * From protocol version 6 on it needs none of a vacant seat, and the administrator's if all seats are vacant.
  */
 async function verifyAgreement(
   reader: Reader,
@@ -127,12 +138,25 @@ async function verifyAgreement(
   }
   const signed = [...supporters.values()][0]?.act
   const signatures = { signers: [...supporters.keys()], retracted: [] }
-  if (
-    signed === undefined ||
-    !isWholeAct(signed) ||
-    missingSignatures(then, { act: signed, ...signatures }) > 0
-  )
-    throw wrongUrn(`too few registrars have signed ${name}`)
+  const areEnough = (vacant: readonly number[]): boolean =>
+    signed !== undefined &&
+    isWholeAct(signed) &&
+    missingSignatures(then, { act: signed, ...signatures }, vacant) === 0
+  if (areEnough([])) return
+  const last = acts.at(-1)
+  if (act.kind === 'succeed' && last?.height !== undefined) {
+    const { amendments, governance } = await readGovernance(reader)
+    const network = { genesis: reader.trust.genesis, inside: { amendments } }
+    const vacant = applies('vacantSeats', governance.version) ? vacantSeatsAt(network, then, last.height) : []
+    if (areEnough(vacant)) return
+    const found = await transactionOf(reader, last)
+    const isAlike =
+      found.kind === 'request' &&
+      !found.isRetraction &&
+      isSameAct(act, signatureIn(found, record.draft.uuid).act)
+    if (isAlike && isStandIn(then, act, vacant, found.registrar)) return
+  }
+  throw wrongUrn(`too few registrars have signed ${name}`)
 }
 
 function isProvidedFor({ request: { change }, time }: MadeChange, record: ElectionRecord): boolean {

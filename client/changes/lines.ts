@@ -106,7 +106,8 @@ export function failureLines({ ending }: Pick<Changed, 'ending'>, words: ChangeW
     case 'tooFewBallots':
       return [t.tooFewBallots({ ballots: first, least: second })]
     case 'countTimedOut':
-      return [t.countTimedOut]
+    case 'exchangeStalled':
+      return [t[ending.cause.code]]
     case 'countGivenUp':
       return [t.countGivenUp, reason({ reason: words.name(first) })]
     default:

@@ -13,6 +13,7 @@ import {
   isUnderWay,
   isUnusedSpare,
   isVoid,
+  maxRemovals,
   provisionsOf,
   revocationOf,
   statusOf,
@@ -46,7 +47,8 @@ export async function whyInvalidOf(
   known?: CertifiedElection,
 ): Promise<WhyInvalid | undefined> {
   let read = await knownOrRead(reader, election, known)
-  if (provisionsOf(read.record).spares === undefined) return undefined
+  const mayBeRemoved = isStruckOff && maxRemovals(read.record) > 0
+  if (provisionsOf(read.record).spares === undefined && !mayBeRemoved) return undefined
   const isInDoubt = isStruckOff || read.record.roll === undefined || isUnusedSpare(read.record, place)
   if (isInDoubt && read.height < height) read = await electionSince(reader, election, height)
   const change = revocationOf(read.record, credential)?.request.change

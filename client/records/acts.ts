@@ -64,8 +64,13 @@ export function actOf(transaction: ActTransaction, id: string, height: number, r
     case 'rollStrike':
     case 'ticketStrike':
     case 'change':
-    case 'request':
-      return act('registrar', transaction.registrar, ...registrarAct(transaction, registers.draft))
+    case 'request': {
+      const holds = (office: Actor['office']): boolean =>
+        registers.genesis.nameOf(office, transaction.registrar, height) !== undefined
+      // The administrator signs a succession if no registrar remains.
+      const office = !holds('registrar') && holds('administrator') ? 'administrator' : 'registrar'
+      return act(office, transaction.registrar, ...registrarAct(transaction, registers.draft))
+    }
     case 'paperTotals': {
       const [text] = registrarAct(transaction, registers.draft)
       return act('registrar', transaction.registrar, text, { number: transaction.number })

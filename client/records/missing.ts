@@ -185,6 +185,10 @@ function strikes(record: ElectionRecord, acts: readonly Act[]): readonly string[
 function requests(record: ElectionRecord, acts: readonly Act[]): readonly string[] {
   const agreements = agreementsIn(record, acts)
   const seats = acts.map((act) => (act.request === undefined ? -1 : seatOfAuthor(record, act)))
+  const unsigned = agreements.find(
+    ({ act, signers, places }) => act.kind === 'succeed' && signers.length + places.length === 0,
+  )
+  if (unsigned !== undefined) return [`the signature of the administrator under ${unsigned.name}`]
   return record.draft.registrars.flatMap((_, seat) => {
     const registrar = holderOf(record, seat)
     const lacking = (record.changes?.acts[seat] ?? 0) - seats.filter((one) => one === seat).length

@@ -235,7 +235,10 @@ function agreedText(
       const { name } = successionsOf(record).find(
         ({ office, joining }) => office === act.office && equalBytes(joining, act.joining),
       )!
-      return ['succeeded', `${name} took the seat of a former ${act.office}, as signed by ${names}`]
+      return [
+        'succeeded',
+        `${name} took the seat of a former ${act.office}, as signed by ${names || 'the administrator'}`,
+      ]
     }
     default: {
       const usual = hadBallot ? 'took a ballot out of the count' : 'took effect'

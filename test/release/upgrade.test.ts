@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { officialRefusals } from '../e2e/official-tool.ts'
-import { MAIN, psephos, requireBuild, until } from '../e2e/processes.ts'
+import { isAlive, MAIN, type NodeProcess, psephos, requireBuild, until } from '../e2e/processes.ts'
 import { statusOf, testnet } from '../e2e/town.ts'
 import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
 import { atHour, type SetHour, withShiftedClock } from '../support/basics/shifted-clock.ts'
@@ -73,7 +73,7 @@ describe('30508cf and this release', () => {
 })
 
 describe('48e3addb, then ea5e889f9, beside this release', () => {
-  it('hold an election together, end an open and a held one after the upgrade, and declare a new one', function () {
+  it('hold elections together, and end those that span the switches to versions 5 and 6', function () {
     requireBuild()
     requireBeleniosTool(this)
     const released = requireReleased(this, '48e3addb')
@@ -85,10 +85,16 @@ describe('48e3addb, then ea5e889f9, beside this release', () => {
         try {
           const ids = await holdOnVersion4(both)
           await both.old.stop()
-          await later.old.start(`start ${HOME}`)
+          // Node 1 goes forward to this release, and then back to the one before it.
+          const forward = await both.young.start(`start ${HOME}`)
           await upgrade(both.young, 5)
+          await forward.stop()
+          const back = await later.old.start(`start ${HOME}`)
           await endAfterUpgrade(both, ids)
-          await assertAccepted(both.young, { ...ids, declared: await declareOnVersion5(later) })
+          const newer = await holdOnVersion5(later)
+          await switchToVersion6(later, back)
+          await endOnVersion6(later, newer)
+          await assertAccepted(both.young, { ...ids, ...newer })
         } finally {
           await Promise.all([later.old.stop(), both.old.stop(), both.young.stop()])
         }
@@ -138,25 +144,64 @@ async function endAfterUpgrade({ young, setHour }: Releases, { open, held }: Old
   assert.deepEqual(await young.outcome(HOME, held), [[1, 1]])
 }
 
-async function declareOnVersion5(both: Releases): Promise<string> {
+type NewerIds = Readonly<Record<'declared' | 'closed' | 'running', string>>
+
+/** Leaves one election declared, one closed and waiting for its release, and one open. */
+async function holdOnVersion5(both: Releases): Promise<NewerIds> {
   const { old, young, setHour } = both
-  const times = { opensAt: atHour(33), closesAt: atHour(34) }
-  const uuid = await prepared(young, 'declared', { ...DRAFTS.paper, ...times, release: true })
-  await young.reach(HOME, 'key', uuid)
+  const file = { ...DRAFTS.paper, opensAt: atHour(33), closesAt: atHour(34), release: true }
+  const [declared, closed, running] = await Promise.all([
+    prepared(young, 'declared', file),
+    prepared(young, 'closed', file),
+    prepared(young, 'running', { ...file, closesAt: atHour(36) }),
+  ])
+  await young.reach(HOME, 'key', declared, closed, running)
   setHour(33)
-  await young.reach(HOME, 'open', uuid)
-  await voteAcross(both, uuid, 'declared')
+  await young.reach(HOME, 'open', declared, closed, running)
+  await Promise.all([
+    voteAcross(both, declared, 'declared'),
+    young.run(voting(closed, letterOf('closed', 0), '[[1,0]]')),
+    young.run(voting(closed, letterOf('closed', 1), '[[0,1]]')),
+    old.run(`${voting(running, letterOf('running', 0), '[[1,0]]')} --receipt ./running.receipt`),
+  ])
   setHour(35)
-  await young.reach(HOME, 'closed', uuid)
-  await old.run(`election release ${uuid} --yes ${REGISTRAR}`)
-  await young.reach(HOME, 'tallied', uuid)
-  await young.run(`election declare ${uuid} --yes ${REGISTRAR}`)
-  await young.reach(SECOND, 'declared', uuid)
-  assert.deepEqual(await young.outcome(HOME, uuid), [[2, 0]])
-  await verifyAcross(both, uuid, 'declared')
-  await young.run(`records ${uuid} --declaration ./declaration.html ${HOME}`)
+  await young.reach(HOME, 'closed', declared, closed)
+  await old.run(`election release ${declared} --yes ${REGISTRAR}`)
+  await young.reach(HOME, 'tallied', declared)
+  await young.run(`election declare ${declared} --yes ${REGISTRAR}`)
+  await young.reach(SECOND, 'declared', declared)
+  await verifyAcross(both, declared, 'declared')
+  await young.run(`records ${declared} --declaration ./declaration.html ${HOME}`)
   await old.run(`verify ./declaration.html ${GENESIS}`)
-  return uuid
+  await old.run(`backup ${HOME} --out ./backup`)
+  return { declared, closed, running }
+}
+
+/** The old node stops before the first block of version 6, and this release goes on with its home. */
+async function switchToVersion6({ young }: Releases, outdated: NodeProcess): Promise<void> {
+  await upgrade(young, 6, async () => {
+    await until('the old node has stopped', async () => !isAlive(outdated.pid) || undefined)
+    assert.match(outdated.log(), /upgrade-needed: protocol version 6/)
+    await young.start(`start ${HOME}`)
+  })
+}
+
+async function endOnVersion6(
+  { young, setHour }: Releases,
+  { declared, closed, running }: NewerIds,
+): Promise<void> {
+  await young.run(voting(running, letterOf('running', 1), '[[0,1]]'))
+  await young.run(`roll strike ${closed} ./on-paper.csv --register ./closed/register.csv --yes ${REGISTRAR}`)
+  setHour(37)
+  await young.reach(HOME, 'closed', closed, running)
+  await Promise.all([closed, running].map((uuid) => young.run(`election release ${uuid} --yes ${REGISTRAR}`)))
+  await young.reach(HOME, 'tallied', closed, running)
+  await young.run(`election declare ${running} --yes ${REGISTRAR}`)
+  const outcomes = await Promise.all([declared, closed, running].map((uuid) => young.outcome(HOME, uuid)))
+  assert.deepEqual(outcomes, [[[2, 0]], [[0, 1]], [[1, 1]]])
+  for (const uuid of [closed, running]) await young.run(`verify ${uuid} ${SECOND}`)
+  await young.run(`receipt check ./running.receipt ${HOME}`)
+  await young.run('restore ./backup --home ./restored')
 }
 
 /** Each release votes at the other's node, and verifies the other's receipt. */
@@ -255,14 +300,15 @@ async function holdTogether({ old, young, setHour }: Releases, ids: Ids): Promis
   await Promise.all([old.run(`verify ${ids.early} ${SECOND}`), young.run(`verify ${ids.early} ${HOME}`)])
 }
 
-/** Has both validators decide on a version, and waits for a block of it. */
-async function upgrade(stage: Stage, wanted: number): Promise<void> {
+/** Has both validators decide on a version, does `meanwhile`, and waits for a block of it. */
+async function upgrade(stage: Stage, wanted: number, meanwhile?: () => Promise<void>): Promise<void> {
   const status = (): ReturnType<typeof statusOf> => statusOf(stage.path('town/node-1'))
   const at = (await status()).height + BLOCKS_AHEAD
   const { motion } = await stage.run<{ motion: string }>(
     `governance propose upgrade --protocol ${wanted} --at ${at} ${HOME}`,
   )
   await stage.run(`governance approve ${motion} ${SECOND}`)
+  await meanwhile?.()
   await until('the version has begun', async () => (await status()).height > at || undefined)
   assert.equal((await status()).protocol.version, wanted)
 }

@@ -68,7 +68,7 @@ export async function runExport(
         ...(hasPaper
           ? [LACKS_PAPER + shell` For the whole result: psephos election result ${id} ${network}`]
           : []),
-        ...(spares || withdrawals
+        ...(spares || withdrawals || record.course?.eligible
           ? [LACKS_CHANGES + shell` To check them: psephos verify ${draft.uuid} ${network}`]
           : []),
         shell`Recount it: psephos audit ${archive} ${optionWords('--hints', hints[i])}`,

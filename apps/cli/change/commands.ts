@@ -50,6 +50,10 @@ export function defineChange(program: Command): void {
     .option('--leaving <name>', 'the holder who has left, by name or key, if several seats are vacant')
     .option('--joining <name>', 'the successor, by name or key, if several are possible')
     .option('--reason <text>', 'a public reason')
+    .option(
+      '--as-administrator',
+      "sign with the administrator's key, if no registrar of the election remains",
+    )
     .explain(SUCCESSOR_HELP)
     .examples('psephos change successor UUID --joining "New clerk" --key registrar.key --home DIR')
     .runs(async () => (await import('./successor.ts')).runSuccessor)
@@ -81,7 +85,8 @@ A key that the validators have removed signs nothing. Its seat stays vacant unti
   1. The validators admit the successor (\`psephos governance --help\`). A trustee's successor is the one that
      they put in its place, such as the same trustee with new keys.
   2. The election's registrars give this command: as many as must sign the roll, or all the others if those
-     are fewer.
+     are fewer. From protocol version 6 on, those who remain in office are enough to seat a registrar. If
+     none remains, the election's administrator gives the command.
 The seat changes in the whole poll, series or meeting. Later motions and corrected copies then have the
 successor. Keys that are made already stay with their trustees. It needs protocol version 5.`
 

@@ -19,38 +19,44 @@ import { confirmAndSign } from './signing.ts'
 interface Options extends OfficeOptions {
   readonly leaving?: string
   readonly joining?: string
+  readonly asAdministrator?: boolean
   readonly reason?: string
 }
 
 export function runSuccessor(id: string, options: Options, context: Context): Promise<void> {
-  return withOffice('registrar', options, context, async (session) => {
-    const { client, genesis, key } = session
-    const decisions = await readDecisions(session)
-    requireSuccessors(decisions)
-    const { all } = await readFamily(client, id)
-    const vacancies = vacanciesOf(all, decisions)
-    if (vacancies.length === 0) {
-      context.say(
-        'No seat is vacant. A seat is vacant once the validators have removed the key of its holder.',
-      )
-      return context.end(await confirmAndSign(session, changePlan([]), [], context))
-    }
-    const seats = vacancies.map((one) => ({
-      ...one,
-      name: nameOf(genesis, one.office, one.leaving),
-      publicKey: one.leaving,
-    }))
-    const { office, leaving, name, successors } = chosen(seats, options.leaving, '--leaving')
-    if (successors.length === 0)
-      throw new OfficeError(
-        'change-invalid',
-        `the validators have admitted no ${office} who can take the seat of "${oneLine(name)}"; ` +
-          'ask them first (psephos governance --help)',
-      )
-    const joining = chosen(successors, options.joining, '--joining').publicKey
-    const plan = planSuccession(all, { office, leaving, joining }, decisions, key, options)
-    context.end(await confirmAndSign(session, plan, consequenceLines(plan.requests, ''), context))
-  })
+  return withOffice(
+    options.asAdministrator ? 'administrator' : 'registrar',
+    options,
+    context,
+    async (session) => {
+      const { client, genesis, key } = session
+      const decisions = await readDecisions(session)
+      requireSuccessors(decisions)
+      const { all } = await readFamily(client, id)
+      const vacancies = vacanciesOf(all, decisions)
+      if (vacancies.length === 0) {
+        context.say(
+          'No seat is vacant. A seat is vacant once the validators have removed the key of its holder.',
+        )
+        return context.end(await confirmAndSign(session, changePlan([]), [], context))
+      }
+      const seats = vacancies.map((one) => ({
+        ...one,
+        name: nameOf(genesis, one.office, one.leaving),
+        publicKey: one.leaving,
+      }))
+      const { office, leaving, name, successors } = chosen(seats, options.leaving, '--leaving')
+      if (successors.length === 0)
+        throw new OfficeError(
+          'change-invalid',
+          `the validators have admitted no ${office} who can take the seat of "${oneLine(name)}"; ` +
+            'ask them first (psephos governance --help)',
+        )
+      const joining = chosen(successors, options.joining, '--joining').publicKey
+      const plan = planSuccession(all, { office, leaving, joining }, decisions, key, options)
+      context.end(await confirmAndSign(session, plan, consequenceLines(plan.requests, ''), context))
+    },
+  )
 }
 
 /** Returns the only party that fits an option, which gives a name or the beginning of a key. */

@@ -133,8 +133,9 @@ export async function runCopy(
     context.say(
       `${out} is a copy of ${id}. Nothing is published yet.`,
       isElectorate
-        ? '1. Check the times in the file. Keep its questions, rules, registrars and trustees, so that it takes its place in the poll.'
-        : '1. Correct the file, and check its times. Keep its registrars and trustees.',
+        ? '1. Check the times in the file. Keep its texts, rules and registrars, so that it fits the poll.'
+        : '1. Correct the file, and check its times. Keep its registrars.',
+      '   From protocol version 6 on, you can name other trustees.',
       '2. The same administrator drafts it: psephos election draft',
       ...(poll === undefined && !hasExchange ? codesAdvice(record) : NEW_CODES),
       '4. Tell the voters. Those who have voted must vote again.',

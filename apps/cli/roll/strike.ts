@@ -8,7 +8,6 @@ import {
   firstCredential,
   isSeriesId,
   MIN_BATCH_TICKETS,
-  provisionsOf,
   undecidedStrikes,
 } from '../../../core/ledger/index.ts'
 import { consequenceLines } from '../../office/changes/text.ts'
@@ -278,7 +277,7 @@ async function codesText({ client }: Session, { records, content }: StrikePlan):
       const standing = record.roll?.isWeighted ? await client.voter(record.draft.uuid, key) : undefined
       if (standing?.isOnRoll)
         weights.push(`  "${voter.name}" has weight ${votesText(standing.weight, statedScale(record))}`)
-      if (provisionsOf(record).spares && (await client.status(record.draft.uuid, key)).whyInvalid)
+      if (record.course?.eligible && (await client.status(record.draft.uuid, key)).whyInvalid)
         invalid.push(
           `NOT VALID: "${voter.name}" is revoked or an unused spare. Hand out no paper ballot for it.`,
         )

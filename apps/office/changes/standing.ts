@@ -35,6 +35,8 @@ export interface RequestedChange<A extends WholeAct = PlanChange> {
   readonly request: Omit<ChangeRequest, 'change'> & { readonly change: A }
   /** The request of protocol version 5 of which this is a part: its id in the ledger, and its size. */
   readonly whole?: Pick<WaitingRequest, 'id' | 'elections'> | undefined
+  /** The seats without which a succession is made. Only its plan knows them. */
+  readonly vacant?: readonly number[] | undefined
 }
 
 export interface ChangeStatus<A extends WholeAct = PlanChange> extends RequestedChange<A> {
@@ -134,20 +136,21 @@ export function outcomeOf<A extends WholeAct>(
   asked: RequestedChange<A>,
   now: number = Date.now(),
 ): ChangeStatus<A> {
-  const { record, request } = asked
+  const { record, request, vacant } = asked
   const pending = now < request.expiresAt ? pendingOf(asked) : undefined
-  const common = { record, request, whole: asked.whole ?? pending?.whole }
+  const common = { record, request, whole: asked.whole ?? pending?.whole, ...(vacant && { vacant }) }
   const made = agreementOn(asked)
   if (made !== undefined) return { ...common, state: 'made', signers: made.signers, missing: 0 }
   if (pending === undefined) {
     const unsigned = { act: request.change, signers: [], retracted: [] }
-    return { ...common, state: 'lapsed', signers: [], missing: missingSignatures(record, unsigned) }
+    return { ...common, state: 'lapsed', signers: [], missing: missingSignatures(record, unsigned, vacant) }
   }
   const signers = supportersOf(pending)
   // The signers of a request for several elections may all have their seats in the other ones.
   const isUnsigned = pending.signers.length === 0 && (pending.whole?.elections ?? 1) > 1
   const isOpen = (signers.length > 0 || isUnsigned) && obstacleTo(record, request.change, now) === undefined
-  return { ...common, state: isOpen ? 'waiting' : 'lapsed', signers, missing: pending.missing }
+  const missing = missingSignatures(record, { ...pending, act: request.change }, vacant)
+  return { ...common, state: isOpen ? 'waiting' : 'lapsed', signers, missing }
 }
 
 /** Returns the time at which a count begins without a release; undefined if it never does. */
@@ -205,7 +208,7 @@ export function awaitedBy(outcome: AnyStatus): readonly number[] {
   if (outcome.state !== 'waiting') return []
   const { record, request, signers } = outcome
   const act = request.change
-  const done = [...signers, ...retractorsOf(outcome)]
+  const done = [...signers, ...retractorsOf(outcome), ...(outcome.vacant ?? [])]
   const isLeaving = (key: Uint8Array): boolean =>
     act.kind === 'succeed' && act.office === 'registrar' && equalBytes(key, act.leaving)
   return registrarsOf(record).flatMap((key, seat) => (done.includes(seat) || isLeaving(key) ? [] : [seat]))

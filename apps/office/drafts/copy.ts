@@ -11,18 +11,19 @@ import { type AnyQuestion, anyQuestionsJson, isLists, isNumbers } from '../../..
 import { exchangeIn, statedMethod } from '../../../core/election/internal.ts'
 import type { Majority, QuestionRule, Quorum, Share } from '../../../core/election/rules/index.ts'
 import {
-  administratorOf,
+  type AccompaniedDraft,
+  applies,
   canBeCopied,
   closingOf,
   companionOf,
-  type ElectionDraft,
   type ElectionRecord,
   type Genesis,
   hasFinalTally,
+  haveSameTexts,
   isVoid,
+  keepsOfficers,
   membershipOf,
   namedMakerOf,
-  officersText,
   type Party,
   presentDraft,
   provisionsOf,
@@ -68,18 +69,24 @@ export function pollCopyOf(
 /** Says why the ledger would refuse `draft` as the copy of `record`, so that no exchange is left over. */
 export function correctionFault(
   record: ElectionRecord,
-  draft: ElectionDraft,
-  administrator: Uint8Array,
+  draft: AccompaniedDraft,
+  { administrator, version }: { readonly administrator: Uint8Array; readonly version: number },
 ): string | undefined {
-  const isSame =
-    officersText(administrator, draft) === officersText(administratorOf(record), presentDraft(record))
+  const isSame = keepsOfficers({ administrator, draft }, record, version)
+  const others = applies('pollCopies', version)
+    ? ' or other registrars'
+    : ', other registrars or other trustees'
+  const keepsTexts = record.ending?.electorates === undefined || haveSameTexts(record, { ...draft, draft })
   const original = originalOf(record)
   return (
     whyUncorrectable(record) ??
     (original === record.draft.uuid
       ? undefined
       : `is a copy without a roll; name its original, ${original}`) ??
-    (isSame ? undefined : 'has another administrator, other registrars or other trustees; a copy keeps them')
+    (isSame ? undefined : `has another administrator${others}; a copy keeps them`) ??
+    (keepsTexts
+      ? undefined
+      : 'is an electorate, so its copy must keep its description, translations, statements and files')
   )
 }
 

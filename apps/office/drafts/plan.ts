@@ -86,7 +86,7 @@ export async function planPublication(
   if (corrects === undefined) return ok(plan)
   if (original === undefined)
     return refuse('unknown-election', `"corrects": there is no election ${corrects}`)
-  const fault = correctionFault(original, draft, context.administrator)
+  const fault = correctionFault(original, draft, context)
   if (fault) return refuse('draft-invalid', `"corrects": election ${corrects} ${fault}`)
   return ok({ ...plan, original, problems: [...plan.problems, ...makerProblems(original, draft, context)] })
 }

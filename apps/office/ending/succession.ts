@@ -2,6 +2,7 @@
 import { equalBytes, groupBy, toHex } from '../../../core/base/index.ts'
 import {
   type Amended,
+  administratorOf,
   applies,
   decidedOffices,
   type ElectionOffice,
@@ -14,14 +15,17 @@ import {
   isDraft,
   isMotion,
   isNamedMaker,
+  isStandIn,
   isVoid,
   type Party,
   type SuccessionAct,
   seatHolders,
+  vacantSeatsAt,
 } from '../../../core/ledger/index.ts'
 import { type ChangePlan, changePlan } from '../changes/plan.ts'
-import { planRequests, refused, type Signer } from '../changes/requests.ts'
+import { checkedReason, newRequest, planRequests, refused, type Signer } from '../changes/requests.ts'
 import { OfficeError } from '../error.ts'
+import { PROMPT_REQUEST_MS } from '../limits.ts'
 import type { Connection } from '../network.ts'
 import type { Problem } from '../problem.ts'
 import { versionIn } from '../risks.ts'
@@ -29,6 +33,8 @@ import { versionIn } from '../risks.ts'
 /** The validators' decisions, and the protocol version that is in force. */
 export interface Decisions extends Amended {
   readonly version: number
+  /** The height of the next block. Default: one at which all decisions are in force. */
+  readonly height?: number
 }
 
 /** A seat whose holder has left its office, or will leave it. */
@@ -39,9 +45,14 @@ export interface VacantSeat {
   readonly records: readonly ElectionRecord[]
   /** The parties that can take the seat. Empty until the validators have admitted one. */
   readonly successors: readonly Party[]
+  /** Those of `records` in which no registrar remains, so that their administrator signs. */
+  readonly orphans: readonly ElectionRecord[]
 }
 
 export type SuccessionPlan = ChangePlan<SuccessionAct>
+
+const NO_REGISTRAR =
+  'no registrar remains, so its administrator must seat one (psephos change successor --as-administrator)'
 
 const OFFICES: readonly ElectionOffice[] = ['registrar', 'administrator', 'trustee']
 
@@ -50,7 +61,12 @@ export async function readDecisions({
   trust,
 }: Pick<Connection, 'client' | 'trust'>): Promise<Decisions> {
   const read = await client.governance()
-  return { genesis: trust.genesis, inside: { amendments: read.amendments }, version: versionIn(read) }
+  return {
+    genesis: trust.genesis,
+    inside: { amendments: read.amendments },
+    version: versionIn(read),
+    height: read.height + 1,
+  }
 }
 
 /** Fails unless the network's protocol version has successors. */
@@ -79,8 +95,24 @@ export function vacanciesOf(all: readonly ElectionRecord[], decisions: Decisions
     const successors = holdersOf(decidedOffices(decisions), office).filter(({ publicKey: joining }) =>
       records.every((record) => !faultOf(record, { kind: 'succeed', office, leaving, joining }, decisions)),
     )
-    return { office, leaving, records, successors }
+    const orphans = records.filter((record) => office === 'registrar' && isOrphan(record, decisions))
+    return { office, leaving, records, successors, orphans }
   })
+}
+
+/** Returns the seats without which a registrar's succession is made. */
+function vacantIn(record: ElectionRecord, decisions: Decisions): readonly number[] {
+  const { version, height = Infinity } = decisions
+  return applies('vacantSeats', version) ? vacantSeatsAt(decisions, record, height) : []
+}
+
+function isOrphan(record: ElectionRecord, decisions: Decisions): boolean {
+  return vacantIn(record, decisions).length === record.draft.registrars.length
+}
+
+/** Whether this administrator must sign for a seat. */
+export function awaitsAdministrator({ orphans }: VacantSeat, key: Uint8Array | undefined): boolean {
+  return key !== undefined && orphans.some((record) => equalBytes(administratorOf(record), key))
 }
 
 /** An election without a result needs its officers only for a copy. */
@@ -93,13 +125,16 @@ function faultOf(record: ElectionRecord, act: SuccessionAct, decisions: Decision
   return faultOfAct(record, act, 0) ?? faultOfSuccessor(decisions, record, act)
 }
 
-/** Plans to give a vacant seat to the key `joining`, in all these elections that have the seat. */
+/**
+ * Plans to give a vacant seat to the key `joining`, in all these elections that have the seat. The
+ * administrator signs for those in which no registrar remains, and registrars sign for the others.
+ */
 export function planSuccession(
   all: readonly ElectionRecord[],
   { office, leaving, joining }: Omit<SuccessionAct, 'kind'>,
   decisions: Decisions,
   signer: Signer,
-  { reason, now }: { readonly reason?: string | undefined; readonly now?: number } = {},
+  { reason, now = Date.now() }: { readonly reason?: string | undefined; readonly now?: number } = {},
 ): SuccessionPlan {
   requireSuccessors(decisions)
   const change = { kind: 'succeed', office, leaving, joining } as const
@@ -110,10 +145,22 @@ export function planSuccession(
     const fault = faultOf(record, change, decisions)
     if (fault !== undefined) throw refused(record, fault)
   }
-  const wishes = records.map((record) => ({ record, change }))
-  const plan = changePlan(planRequests(wishes, reason, signer, now))
+  const own = records.filter((one) => isStandIn(one, change, vacantIn(one, decisions), signer.publicKey))
+  const isAdministrator = own.length > 0
+  const signed = isAdministrator ? own : records.filter((record) => !isOrphan(record, decisions))
+  if (signed.length === 0) throw refused(records[0]!, NO_REGISTRAR)
+  const wishes = signed.map((record) => ({ record, change }))
+  const requests = isAdministrator
+    ? newRequest(wishes, reason === undefined ? '' : checkedReason(reason), now + PROMPT_REQUEST_MS)
+    : planRequests(wishes, reason, signer, now)
+  const why = isAdministrator ? 'its own registrars must sign' : NO_REGISTRAR
+  const plan: SuccessionPlan = {
+    ...changePlan(requests.map((one) => ({ ...one, vacant: vacantIn(one.record, decisions) }))),
+    office: isAdministrator ? 'administrator' : 'registrar',
+    leftOut: records.filter((record) => !signed.includes(record)).map((record) => ({ record, why })),
+  }
   const dropsRoll = (record: ElectionRecord): boolean =>
     office === 'registrar' && isDraft(record) && isNamedMaker(record, leaving) && record.roll === undefined
   const makerLeaves: Problem = { code: 'maker-leaves', message: (t) => t.maker.leaves }
-  return records.some(dropsRoll) ? { ...plan, problems: [...plan.problems, makerLeaves] } : plan
+  return signed.some(dropsRoll) ? { ...plan, problems: [...plan.problems, makerLeaves] } : plan
 }

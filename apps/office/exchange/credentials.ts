@@ -181,7 +181,8 @@ function heldAmong(
       throw new OfficeError(
         'exchange-abandoned',
         `${inOneLine(abandonedMessages(all, listed))}. If none of these voters logged in, go on with ` +
-          '--without-abandoned; otherwise they cannot vote, and the election needs a new draft',
+          '--without-abandoned; otherwise they cannot vote, and the election needs a new draft ' +
+          '(psephos election withdraw, then psephos election copy)',
       )
     })
 }

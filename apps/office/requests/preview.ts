@@ -26,7 +26,9 @@ export function previewLines(
 ): readonly string[] {
   const preview = byElection(plan.requests, (one) => [
     ...requestLines(one, genesis),
-    effectLine(one, plan.requests, key),
+    plan.office === 'administrator'
+      ? 'No registrar remains, so your signature makes this change.'
+      : effectLine(one, plan.requests, key),
     ...rivalLines(one),
   ])
   const hasReason = plan.requests.some(({ request }) => request.reason !== '')

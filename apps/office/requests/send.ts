@@ -14,6 +14,7 @@ import {
   isSameAct,
   isSorted,
   isSpent,
+  isStandIn,
   MAX_REQUEST_MS,
   madeChanges,
   type Request,
@@ -136,7 +137,8 @@ function joined(parts: readonly AnyRequested[]): Request {
 
 /** Whether the registrar has nothing to send for this election. */
 function isDone(signing: AnyRequested, { key }: Author, isRetraction: boolean): boolean {
-  const { record, whole } = signing
+  const { record, whole, request, vacant = [] } = signing
+  if (isStandIn(record, request.change, vacant, key.publicKey)) return agreementOn(signing) !== undefined
   const seat = seatOf(record, key.publicKey)
   if (seat < 0 || agreementOn(signing) !== undefined || (whole && isSpent(record, whole.id))) return true
   const pending = pendingOf(signing)

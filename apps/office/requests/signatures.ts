@@ -34,7 +34,7 @@ export function signaturesUnder(parts: readonly AnyRequested[], now: number = Da
   const each = parts.map((part) => {
     const { record, request, signers, missing } = outcomeOf(part, now)
     const leaving = request.change.kind === 'succeed' ? toHex(request.change.leaving) : undefined
-    const { awaited } = signaturesOf(record, [...signers, ...retractorsOf(part)])
+    const { awaited } = signaturesOf(record, [...signers, ...retractorsOf(part), ...(part.vacant ?? [])])
     return {
       ...signaturesOf(record, signers),
       missing,

@@ -10,12 +10,15 @@
 import { votesText } from '../../../client/format/index.ts'
 import type { Client } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
+import { exchangeIn } from '../../../core/election/internal.ts'
 import {
+  awaitsCount,
   canBeCopied,
   type ElectionRecord,
   isBeforeClosing,
   isSameChange,
   madeChanges,
+  maxRemovals,
   provisionsOf,
   statusOf,
   type VoterChange,
@@ -105,9 +108,10 @@ async function chooseCodes(
   const name = labelOf(person)
   const problems = kind === 'add' ? [...unseenProblems(register)] : []
   const noted = register.added.some((one) => personKey(one) === personKey(person))
-  const live = register.elections.filter(isLive)
+  const live = register.elections.filter((codes) => isLive(codes, kind))
   if (kind === 'add' && noted && live.length === 0) return { elections: [], problems }
-  if (!live.some(({ record }) => takesVoterChanges(record))) throw new Impossible((t) => t.spares.fixed)
+  if (!live.some(({ record }) => takesVoterChanges(record) && (kind === 'remove' || givesCodes(record))))
+    throw new Impossible((t) => t.spares.fixed)
   await requireAllPapers(client, register)
   const missed = await missedPapers(client, register)
   const own = live.filter((codes) => register.currentCode(person, codes))
@@ -123,6 +127,9 @@ async function chooseCodes(
   const elections = all.filter((codes) => begun === undefined || isUnusedOn(codes, begun))
   const [held] = numbers
   if (elections.length === 0) return { elections, spare: held, problems }
+  // Protocol version 5 would void the ballot, and give out a code that cannot vote.
+  if (kind !== 'remove' && !all.some(({ record }) => givesCodes(record)))
+    throw new Impossible((t) => t.spares.fixed)
   if (kind === 'add') {
     requireSamePapers(register, elections, person, signer)
     await requireCompatible(client, register, elections, person)
@@ -138,7 +145,7 @@ async function chooseCodes(
   }
   for (const message of missed) problems.push({ code: 'missed-paper', message })
   for (const codes of register.elections)
-    if (statusOf(codes.record) === 'on-hold' && register.currentCode(person, codes))
+    if (awaitsCount(codes.record) && !live.includes(codes) && register.currentCode(person, codes))
       problems.push({
         code: 'held-paper',
         message: (t) => t.spares.onHold({ paper: oneLine(codes.record.draft.name) }),
@@ -165,10 +172,17 @@ async function chooseCodes(
   return { elections, spare, problems }
 }
 
+/** Whether an election has spare codes that could still vote. */
+export function givesCodes(record: ElectionRecord): boolean {
+  return provisionsOf(record).spares !== undefined && isBeforeClosing(record)
+}
+
+/** Whether the registrars can at least remove a voter. */
 export function takesVoterChanges(record: ElectionRecord): boolean {
   return (
     record.roll !== undefined &&
-    provisionsOf(record).spares !== undefined &&
+    maxRemovals(record) > 0 &&
+    exchangeIn(record.draft.questions) === undefined &&
     (isBeforeClosing(record) || statusOf(record) === 'closed')
   )
 }

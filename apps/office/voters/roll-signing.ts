@@ -8,13 +8,15 @@ import type { Client, Custody } from '../../../client/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import {
+  awaitsItsPoll,
+  companionOf,
   type ElectionRecord,
   eligibleOf,
+  haveSameTexts,
   isCopy,
   isSeriesId,
   isVoid,
   membershipOf,
-  pollIdIn,
   provisionsOf,
 } from '../../../core/ledger/index.ts'
 import { readOrigin } from '../changes/scope.ts'
@@ -194,17 +196,17 @@ async function checkFor(
 }
 
 /**
- * Fails for the copy of an electorate unless its poll is complete and has the same questions. In an incomplete
- * poll, the ledger neither compares a copy, nor marks it as a part, nor gives it the poll's withdrawals.
+ * Fails for the copy of an electorate unless its poll is complete and has the same questions and texts.
+ * The ledger ensures all this only from protocol version 6 on.
  */
 async function requireFitForPoll(client: Client, record: ElectionRecord): Promise<void> {
   if (!isCopy(record) || record.roll !== undefined) return
   const origin = await readOrigin(client, record)
-  const { draft, ending } = origin
-  if (ending?.electorates !== undefined) return requireSameQuestions([origin, record])
-  // An ordinary election can have a uuid of this form, but each electorate is called "POLL: ELECTORATE".
-  if (ending !== undefined && pollIdIn(draft.uuid) !== undefined && draft.name.includes(': '))
-    throw new Impossible((t) => t.earlyCopy, 'poll-incomplete')
+  if (awaitsItsPoll(origin)) throw new Impossible((t) => t.earlyCopy, 'poll-incomplete')
+  if (origin.ending?.electorates === undefined) return
+  requireSameQuestions([origin, record])
+  const { record: original } = await client.election(companionOf(record).corrects!)
+  if (!haveSameTexts(record, original)) throw new Impossible((t) => t.otherTexts)
 }
 
 /** Fails unless the roll has the scale that its election needs. A roll without one has that of the list. */

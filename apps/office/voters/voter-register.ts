@@ -4,6 +4,7 @@ import type { CertifiedElection } from '../../../client/index.ts'
 import { equalBytes, fromHex, present, toHex } from '../../../core/base/index.ts'
 import { credentialSecret, publicCredential } from '../../../core/election/index.ts'
 import {
+  applies,
   currentCredential,
   type ElectionRecord,
   firstCredential,
@@ -168,8 +169,9 @@ export function isUnusedOn({ record, spares }: ElectionCodes, number: number): b
   return spares.has(number) && issueOf(record, spares.get(number)!) === undefined
 }
 
-/** Whether an election's voters can still change. Those of one on hold cannot, unless it is reopened. */
-export function isLive({ record }: ElectionCodes): boolean {
+/** Whether an election still takes this kind of change. One whose count waits may have to reopen first. */
+export function isLive({ record }: ElectionCodes, kind: VoterChange['kind']): boolean {
+  if (statusOf(record) === 'closed') return kind === 'remove' || !applies('removals', record)
   return isBeforeCount(record) && statusOf(record) !== 'on-hold'
 }
 
@@ -197,7 +199,7 @@ function changesIn(
         const isVoid =
           'spare' in change && numberOn(codes, currentCredential(codes.record, change.spare)) !== spare
         const lags = (other: ElectionCodes): boolean => person !== undefined && lagsOn(other, person, spare)
-        const isWhole = isMade && !elections.filter(isLive).some(lags)
+        const isWhole = isMade && !elections.filter((one) => isLive(one, change.kind)).some(lags)
         const state = isVoid ? 'void' : isWhole ? 'made' : 'waiting'
         const key = [change.kind, spare, person && personKey(person)].join()
         const requests = [...(entries.get(key)?.requests ?? []), requestId(request)]

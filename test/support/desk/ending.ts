@@ -95,8 +95,8 @@ export async function duePages(browser: Browser, uuid: string): Promise<readonly
 }
 
 /** Publishes the copy that an election's page offers, and returns its uuid. */
-export async function publishCopy(browser: Browser, { text }: Reply): Promise<string> {
-  const copy = await browser.send('copy', formFields(text))
+export async function publishCopy(browser: Browser, { text }: Reply, more = {}): Promise<string> {
+  const copy = await browser.send('copy', { ...formFields(text), ...more })
   const times = { 'opens-date': dayIn(3), 'closes-date': dayIn(5) }
   await browser.send('draft', { ...formFields(copy.text), ...times, does: 'save' })
   const id = formFields(copy.text).election!

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { isoTime, unwrap } from '../../../core/base/index.ts'
 import { createBallot, credentialSecret } from '../../../core/election/index.ts'
-import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { type ElectionRecord, provisionsOf } from '../../../core/ledger/index.ts'
 import { type CommandRun, runCommand } from '../../unit/cli/command-line.ts'
 import {
   beleniosOf,
@@ -71,8 +71,7 @@ export function withSpares(
               ...list,
               '--election',
               uuid,
-              '--spares',
-              '4',
+              ...(provisionsOf(record()).spares ? ['--spares', '4'] : []),
               '--out',
               path('codes'),
             ]),

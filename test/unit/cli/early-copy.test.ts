@@ -177,9 +177,14 @@ describe('a ward that was copied before its poll was complete', () => {
     })
   })
 
-  it('gets a roll only once the poll is complete, and only with its questions', async () => {
-    for (const answers of [NAMES, SWAPPED]) {
-      const { chain, north, copy } = anEarlyCopy(answers)
+  it('gets a roll only once the poll is complete, and only with its questions and texts', async () => {
+    const swapped = { translations: { de: { Ada: 'Herr Ben', Ben: 'Frau Ada' } } }
+    for (const [answers, more] of [
+      [NAMES, undefined],
+      [SWAPPED, undefined],
+      [NAMES, swapped],
+    ] as const) {
+      const { chain, north, copy } = anEarlyCopy(answers, 1, aChainOfVersion(5), more)
       await withChainCommands(chain, async ({ run, write, key }) => {
         const credentials = aRoll(3)
           .map(({ credential }) => credential)
@@ -189,7 +194,8 @@ describe('a ward that was copied before its poll was complete', () => {
         assert.match((await run(...publish)).stderr, /poll-incomplete/)
         extend(chain, [draftBy(chain, north)])
         const { exitCode, stderr } = await run(...publish)
-        if (answers === NAMES) assert.equal(exitCode, 0, stderr)
+        if (more) assert.match(stderr, /another description, translation/)
+        else if (answers === NAMES) assert.equal(exitCode, 0, stderr)
         else assert.match(stderr, CAUSE)
       })
     }

@@ -89,6 +89,21 @@ describe('spare codes by commands', () => {
       assert.deepEqual([scene.record().voted, eligibleOf(scene.record())?.voters], [1, 5])
     }))
 
+  it('are not given out after the closing, even where protocol version 5 would allow it', () =>
+    withSpares(
+      async (scene) => {
+        await signed(scene)
+        succeeded(await run(scene, 1, 'change', 'replace', scene.uuid, 'Ada', '--reason', 'Lost'))
+        extend(scene.chain, [], scene.record().draft.closesAt)
+        assert.match(
+          told(await run(scene, 2, 'change', 'replace', scene.uuid, 'Ada')),
+          /voting has not ended/,
+        )
+      },
+      { opensAt: '+100s', closesAt: '+110s' },
+      { protocolVersion: 5 },
+    ))
+
   it('are not signed if the roll file marks others than the register', () =>
     withSpares(async (scene) => {
       await scene.publish('registrar 1')

@@ -1,8 +1,10 @@
 /** Meetings and copies go on after the validators have removed the key of an officer. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { type OfficeChange, presentDraft } from '../../../core/ledger/index.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { electorateUuid, type OfficeChange, presentDraft } from '../../../core/ledger/index.ts'
 import { agreed, frozenWith } from '../../support/ledger/changes.ts'
+import { agreeOn, castVotes, declaring, decryptBy } from '../../support/ledger/endings.ts'
 import { aChange, aMotionFor, anApproval } from '../../support/ledger/governance-builders.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
 import { inAMeeting } from '../../support/office/meeting.ts'
@@ -41,6 +43,30 @@ describe('psephos change successor', () => {
       await says(change(4, 'cancel', uuid, '--reason', 'Typo'), /is signed by registrar 4/)
     }, aNetwork()))
 
+  it('lets the administrator and then one registrar fill all lost seats, as an audit confirms', () =>
+    inTown(async ({ chain, change, run, path }) => {
+      const uuid = b.anOpenElection(chain)
+      amend(chain, aChange('registrar', { leaving: 'registrar 1', joining: 'registrar 4' }))
+      amend(chain, aChange('registrar', { leaving: 'registrar 2', joining: 'registrar 5' }))
+      amend(chain, LEAVES)
+      const first = ['successor', uuid, '--leaving', 'registrar 1', '--joining', 'registrar 4']
+      await says(change(4, ...first), /no registrar remains.*--as-administrator/, 1)
+      await says(
+        run('change', ...first, '--as-administrator', '--yes', '--key', path('administrator 1.key')),
+        /your signature makes this change.*Signed by the administrator/s,
+      )
+      await says(
+        change(4, 'successor', uuid, '--leaving', 'registrar 2'),
+        /signature makes this change.*is made/s,
+      )
+      castVotes(chain, uuid, 0, 1)
+      b.closeElection(chain, uuid)
+      decryptBy(chain, uuid)
+      agreeOn(chain, uuid, declaring(), ['registrar 4', 'registrar 5'])
+      await says(run('verify', uuid), /Enough registrars have signed the declaration/)
+      await says(run('records', uuid), /administrator 1.* signed a request.*as signed by the administrator/s)
+    }, aNetwork(6)))
+
   it('is refused before protocol version 5, where commands refuse a removed key, too', () =>
     inTown(async ({ chain, change }) => {
       const uuid = frozenWith(chain, b.aDraft())
@@ -76,6 +102,36 @@ describe('after a change of officers', () => {
       assert.notEqual(record(2).roll, undefined)
     })
   })
+
+  it("a ward's copy may name other trustees, whom its registrars see, but no other texts", () =>
+    inTown(async ({ chain, run, as, administer, path, write }) => {
+      const poll = {
+        name: 'Town',
+        description: 'Yes builds it',
+        telephone: '+30 210 1234567',
+        questions: [
+          { question: 'Build?', answers: [{ name: 'Yes', statement: 'Good' }, 'No'], min: 1, max: 1 },
+        ],
+        translations: { de: { Yes: 'Ja', Good: 'Gut', 'Yes builds it': 'Ja baut sie' } },
+        mandatoryTrustees: [{ name: 'Notary', publicKey: toHex(b.keyOf('Notary')) }],
+        electorates: [{ name: 'North' }, { name: 'South' }],
+        opensAt: '+1h',
+        closesAt: '+2h',
+      }
+      const draft = (file: object) => administer('draft', write('b.json', JSON.stringify(file)), '--json')
+      const ward = electorateUuid(JSON.parse(await says(draft(poll), /"ok":true/)).poll, 1)
+      await administer('withdraw', ward, '--reason', 'The notary is gone')
+      await says(run('election', 'copy', ward, '--out', path('a.json')), /is a copy/)
+      const copy = { ...JSON.parse(readFileSync(path('a.json'), 'utf8')), mandatoryTrustees: [] }
+      await says(draft({ ...copy, translations: { de: { Yes: 'Nein' } } }), /must keep its description/, 1)
+      const { election } = JSON.parse(await says(draft(copy), /"ok":true/))
+      const roll = write('roll.json', JSON.stringify([toHex(b.aRoll(1)[0]!.credential)]))
+      await says(
+        as(1, 'roll', 'publish', election, roll),
+        /DIFFERENCES.*mandatoryTrustees 1 name: "Notary" ->/s,
+      )
+      assert.deepEqual(b.recordOf(chain, election).draft.mandatoryTrustees, [])
+    }, aNetwork(6)))
 
   for (const joining of [undefined, 'registrar 4'])
     it(`a cancelled election gets a copy with ${joining ? 'the successor' : 'the vacant seat'}`, () =>

@@ -6,6 +6,7 @@ import { toHex } from '../../../core/base/index.ts'
 import {
   companionOf,
   elections,
+  pollDrafts,
   pollIdIn,
   presentDraft,
   provisionsOf,
@@ -52,6 +53,7 @@ import {
   succeeding,
 } from '../../support/ledger/endings.ts'
 import {
+  aDraft,
   aRequestSignature,
   aStrike,
   aTrustee,
@@ -372,7 +374,13 @@ describe('one electorate of a poll', () => {
     it(`gets a copy in its place if it has the status ${status}`, () =>
       atADesk(async ({ chain, restart }) => {
         const terms = soon(chain)
-        const drafts = electorateDrafts(chain, { paper: false, countMs: 5000 }, [terms, terms])
+        const translations = { de: { Yes: 'Ja', 'A bridge\n\nof stone': 'Eine Brücke' } }
+        const ward = aDraftWith(
+          { provisions: { paper: false, countMs: 5000 }, translations },
+          { ...terms, description: 'A bridge\n\nof stone' },
+        )
+        const names = { poll: 'Bridge', electorates: ['North', 'South'] }
+        const { drafts } = pollDrafts(chain.networkId, keyOf('administrator 1'), names, [ward, ward])
         const [other = '', election = ''] = voted(chain, drafts, 2, 1)
         if (status === 'cancelled') agreeOn(chain, election, CANCEL)
         else {
@@ -382,7 +390,10 @@ describe('one electorate of a poll', () => {
         }
         assert.equal(standingOf(chain, election), status)
         const browser = await restart()
-        const copy = await publishCopy(browser, await browser.open(`election?election=${election}`))
+        const page = await browser.open(`election?election=${election}`)
+        const trustees = /name="trustees"/.test(page.text) ? 'yes' : ''
+        const copy = await publishCopy(browser, page, { trustees })
+        assert.equal(recordOf(chain, copy).draft.mandatoryTrustees.length, status === 'failed' ? 0 : 2)
         const [original, record] = [recordOf(chain, election), recordOf(chain, copy)]
         assert.equal(companionOf(record).corrects, election)
         assert.deepEqual(record.draft.questions, original.draft.questions)
@@ -539,6 +550,19 @@ describe('a seat whose key the validators have replaced', () => {
       assert.match(preview.text, /Removed.*trustee 1.*Successor.*trustee 2.*last signature/s)
       await browser.sign(preview)
       assert.deepEqual(presentDraft(recordOf(chain, roster)).trustees, [aTrustee('trustee 2')])
+    }))
+
+  it('is a task of the administrator if no registrar remains', () =>
+    atADesk(async ({ browser, chain }) => {
+      const draft = aDraft({ ...soon(chain), registrars: [keyOf('registrar 1')], registrarThreshold: 1 })
+      const [election = ''] = voted(chain, [draft], 1, 0)
+      replaceRegistrar(chain, 'registrar 1', 'registrar 3')
+      assert.deepEqual(await duePages(browser, election), ['successor'])
+      const seat = ['registrar', ...['registrar 1', 'registrar 3'].map((name) => toHex(keyOf(name)))].join()
+      const preview = await browser.send('successor', { election, seat })
+      assert.match(preview.text, /its administrator signs for the successor/)
+      await browser.sign(preview)
+      assert.deepEqual(registrarsOf(recordOf(chain, election)), [keyOf('registrar 3')])
     }))
 
   it('goes to nobody if the validators replace the successor in the meantime', () =>

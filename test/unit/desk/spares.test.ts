@@ -27,6 +27,41 @@ async function sign(browser: Browser, fields: Record<string, string>): Promise<s
 }
 
 describe('spare codes at the desk', () => {
+  it("are not needed to revoke a stolen code with the thief's ballot", () =>
+    withSpares(
+      async (scene) => {
+        const { uuid: election, save, as } = scene
+        await bring(scene.browser, election)
+        await scene.browser.send('codes', { election, passphrase })
+        const download = async (query = '') =>
+          (await scene.browser.open(`roll?election=${election}${query}`)).bytes
+        const register = await save('register.csv', await download('&register=1'))
+        succeeded(await scene.cosign(await save('roll.json', await download())))
+        scene.open()
+        const code = codesIn(join(scene.folder, 'elections', election, 'credentials', 'credentials.csv'))[0]!
+        scene.vote(code)
+        const browser = await scene.restart()
+        const found = await browser.send('spares', { election, does: 'find', name: 'Ada' })
+        assert.doesNotMatch(words(found), /is lost/)
+        await sign(browser, { election, voter: voterIn(found), cause: 'stolen' })
+        succeeded(
+          await as('registrar 2', 'change', 'remove', election, 'Ada', '--register', register, '--yes'),
+        )
+        assert.equal(scene.record().voted, 0)
+        const again = await as(
+          '',
+          'vote',
+          election,
+          '--credential',
+          await save('code', code),
+          '--answers',
+          '[[1,0]]',
+        )
+        assert.match(again.stderr, /revoked|removed/)
+      },
+      { spares: undefined },
+    ))
+
   it('are made, printed, given out, looked up and kept for a copy', () =>
     withSpares(async (scene) => {
       const { uuid: election, save, path } = scene

@@ -5,6 +5,7 @@ import { type ElectionRecord, faultOfTotals, type PaperTotals } from '../../../c
 import { paperOf } from '../../../core/ledger/paper/paper.ts'
 import { agreementOf, areSameTotals } from '../../../core/ledger/paper/paper-totals.ts'
 import { faultOfPiles } from '../../../core/ledger/record/piles.ts'
+import { aDraftWith } from '../../support/ledger/companions.ts'
 import { aChain, aFrozenElection, recordOf } from '../../support/ledger/ledger-builders.ts'
 import { ALL_TYPES } from '../../support/ledger/mixing-builders.ts'
 
@@ -30,6 +31,7 @@ describe('paper totals for three voters', () => {
     draft: { ...frozen.draft, questions: [question] },
   })
   const weighted = { ...frozen, roll: { ...frozen.roll!, isWeighted: true, totalWeight: 9n } }
+  const stated = aDraftWith({ rules: { questions: [{ kind: 'none' }], eligible: { people: 5, weight: 20 } } })
   const tickets = {
     entriesRoot: new Uint8Array(32),
     lists: [],
@@ -85,6 +87,12 @@ describe('paper totals for three voters', () => {
       { ...frozen, tickets },
       [totalsOf(10, [10, 0]), OK],
       [totalsOf(11, [10, 0]), /at most 10 voters/],
+    ],
+    'more eligible people than have enrolled': [
+      { ...weighted, draft: stated, companion: stated.companion! },
+      [totalsOf(5, [20, 0], 20), OK],
+      [totalsOf(6, [20, 0], 20), /at most 5 voters/],
+      [totalsOf(5, [21, 0], 21), /weight of 21/],
     ],
     'a ticket of unknown weight': [
       { ...weighted, tickets: { ...tickets, absent: 0, opened: 0 } },

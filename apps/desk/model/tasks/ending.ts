@@ -15,7 +15,7 @@ import {
   sealsFewBallots,
   statusOf,
 } from '../../../../core/ledger/index.ts'
-import type { VacantSeat } from '../../../office/ending/succession.ts'
+import { awaitsAdministrator, type VacantSeat } from '../../../office/ending/succession.ts'
 import { declaredAt } from '../ending.ts'
 import { recordsOf } from '../members.ts'
 import { isOwnTurn } from '../paper/status.ts'
@@ -115,10 +115,16 @@ function isNeeded({ office, records }: VacantSeat): boolean {
 
 export const successor: Rule = (situation) => {
   const { vacancies = [], isRemoved } = situation
+  const orphaned = vacancies.filter((one) => awaitsAdministrator(one, situation.administrator))
+  if (orphaned.length > 0)
+    return orphaned.some(({ successors }) => successors.length > 0)
+      ? todo('successor')
+      : blocked('successor', 'no-successor')
   const requests = requestsIn(situation, 'succeed')
   if (requests.length > 0) return signing('successor', requests, situation)
-  if (vacancies.length === 0 || !isRegistrar(situation) || isRemoved) return undefined
-  const open = vacancies.filter(({ successors }) => successors.length > 0)
+  const staffed = vacancies.filter(({ records, orphans }) => orphans.length < records.length)
+  if (staffed.length === 0 || !isRegistrar(situation) || isRemoved) return undefined
+  const open = staffed.filter(({ successors }) => successors.length > 0)
   if (open.length === 0) return blocked('successor', 'no-successor')
   // A copy must name the present officers of its original.
   const isDue = open.some(isNeeded) || recordsOf(situation).every((one) => isVoid(one) && !isRoster(one))

@@ -5,6 +5,7 @@
  */
 
 import { isRoster, isVoid } from '../../../../core/ledger/index.ts'
+import { awaitsAdministrator } from '../../../office/ending/succession.ts'
 import { AFTER, BEFORE_RESULT } from './after.ts'
 import { BEFORE } from './before.ts'
 import { deadlineOf } from './deadlines.ts'
@@ -63,9 +64,10 @@ export function tasksOf(situation: Situation): readonly Task[] {
  * deadlines. Then come the follow-ups, the clerk's next step, and other signatures.
  */
 export function dueTasks(situation: Situation, tasks: readonly Task[] = tasksOf(situation)): readonly Task[] {
+  const standsIn = situation.vacancies?.some((one) => awaitsAdministrator(one, situation.administrator))
   const open = tasks
     .filter((one) => (one.state === 'todo' ? !one.isOptional : one.awaited && one.request))
-    .filter(({ id }) => !situation.isRemoved || WITHOUT_KEY.includes(id))
+    .filter(({ id }) => !situation.isRemoved || WITHOUT_KEY.includes(id) || (id === 'successor' && standsIn))
   const followUps = open.filter(({ request }) => request?.missing === 0)
   if (isVoid(situation.slowest?.record))
     return open.filter((task) => followUps.includes(task) || AFTER_THE_END.includes(task.id))

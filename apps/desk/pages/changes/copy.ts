@@ -16,6 +16,7 @@ import { electoratesWith } from '../../../office/changes/scope.ts'
 import { copyOf, originalOf, whyUncorrectable } from '../../../office/drafts/copy.ts'
 import type { Html } from '../../../office/html.ts'
 import { lineHtml } from '../../../office/report/custody.ts'
+import { decisionsOf } from '../../model/ending.ts'
 import { ownRecord } from '../../model/members.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { surroundingsOf } from '../../model/surroundings.ts'
@@ -28,10 +29,12 @@ import { pollDraftOf, type Source, sourceOf } from '../draft/source.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { newId, OFFICERS } from '../elections/new.ts'
 import { actions, linkButton, paragraph, stack } from '../frame/components.ts'
-import { button, electionForm, hidden, postForm } from '../frame/fields.ts'
+import { button, checkbox, electionForm, hidden, postForm } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
 import { linkTo, type Page, type PageRequest } from '../page.ts'
 import { changeWords } from './parts.ts'
+
+const NETWORKS_TRUSTEES = { trustees: undefined, trusteeThreshold: undefined, mandatoryTrustees: undefined }
 
 export const copyPage: Page = electionPage({
   path: 'copy',
@@ -44,7 +47,8 @@ export const copyPage: Page = electionPage({
       const content = await copyInto(copy)
       const paper = membershipOf(election.members[0]!.record)
       await copyVoters(new ElectionFolder(request.folder, paper?.id ?? election.uuid), copy, paper)
-      await copy.draft.change(() => ({ ...content, uuid: copy.uuid }))
+      const trustees = form.text('trustees') === 'yes' && NETWORKS_TRUSTEES
+      await copy.draft.change(() => ({ ...content, ...trustees, uuid: copy.uuid }))
     }
     return { goTo: linkTo('draft', { election: copy.uuid }) }
   },
@@ -93,6 +97,8 @@ export async function copyHtml(
     return paragraph(linkButton(linkTo('election', { election: successor }), t.toCopy))
   const mayCopy = (await correctionOf(request, election)) !== undefined
   const letters = mayCopy && lettersOfCopyHtml(request.texts, situation, record)
+  const version = (await decisionsOf(request.network!))?.version ?? 0
+  const mayLackTrustee = applies('pollCopies', version) && statusOf(record) !== 'cancelled'
   const begun = mayCopy && (await unpublishedCopyOf(request, record))
   const from = (statusOf(record) === 'cancelled' && (await pollDraftOf(request, uuid))) || uuid
   const words = await changeWords(request.texts, record)
@@ -104,6 +110,7 @@ export async function copyHtml(
     mayCopy &&
       electionForm('copy', uuid, [
         begun ? hidden('copy', begun) : newId('copy'),
+        !begun && mayLackTrustee && checkbox('trustees', request.texts.successor.otherTrustees, false),
         actions(
           button(statusOf(record) === 'failed' || isVoided(record) ? request.texts.ending.again : t.copy),
         ),

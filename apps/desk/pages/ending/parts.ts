@@ -8,7 +8,7 @@ import { signaturesUnder } from '../../../office/requests/signatures.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { changeWords } from '../changes/parts.ts'
 import { requestHtml } from '../changes/request.ts'
-import { type Content, heading } from '../frame/components.ts'
+import { type Content, heading, paragraph } from '../frame/components.ts'
 import type { Signing } from '../frame/signing.ts'
 import { linkTo, type PageRequest } from '../page.ts'
 
@@ -44,6 +44,7 @@ export async function signedHtml(
   return [
     heading(request.texts.meeting.waits),
     signed.map((parts) => requestHtml(request, election, words, parts)),
+    paragraph(request.texts.successor.wayOut),
   ]
 }
 

@@ -1,8 +1,10 @@
-/** The page on which registrars give the seat of a removed key to its successor. */
+/**
+ * The page on which registrars, or else the administrator, give the seat of a removed key to its successor.
+ */
 import { changeText } from '../../../../client/changes/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { type SuccessionAct, seatOf } from '../../../../core/ledger/index.ts'
-import { planSuccession, vacanciesOf } from '../../../office/ending/succession.ts'
+import { awaitsAdministrator, planSuccession, vacanciesOf } from '../../../office/ending/succession.ts'
 import { html, userText } from '../../../office/html.ts'
 import { nameOf } from '../../../office/names.ts'
 import { decisionsOf, familyAt } from '../../model/ending.ts'
@@ -34,11 +36,17 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   const decisions = await decisionsOf(network!)
   if (!slowest || !decisions) return { title, body: paragraph(whyNoRecord(request, election)) }
   const { all } = await familyAt(request, election)
-  const { registrar: publicKey } = situation
-  const vacancies = vacanciesOf(all, decisions)
+  const vacant = vacanciesOf(all, decisions)
+  const orphaned = vacant.filter((one) => awaitsAdministrator(one, situation.administrator))
+  const standsIn = orphaned.length > 0
+  const publicKey = standsIn ? situation.administrator : situation.registrar
+  const vacancies = standsIn
+    ? orphaned
+    : vacant.filter(({ records, orphans }) => orphans.length < records.length)
   const toTasks = paragraph(linkButton(linkTo('election', { election: uuid }), texts.continue))
-  if (vacancies.length === 0) return { title, body: [paragraph(t.none), toTasks] }
-  if (!publicKey || !all.some((one) => seatOf(one, publicKey) >= 0))
+  if (vacancies.length === 0)
+    return { title, body: [paragraph(vacant.length > 0 ? t.standIn : t.none), toTasks] }
+  if (!publicKey || !(standsIn || all.some((one) => seatOf(one, publicKey) >= 0)))
     return { title, body: paragraph(texts.ending.ofRegistrars) }
   const offices = await network!.knownOffices()
   const offers = vacancies.flatMap(({ office, leaving, successors }) =>
@@ -48,7 +56,7 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
     }),
   )
   if (offers.length === 0) return { title, body: paragraph(texts.elections.obstacles['no-successor']) }
-  const asked = askedFor('succeed', all, election)
+  const asked = askedFor('succeed', standsIn ? [] : all, election)
   const act = asked.open[0]?.[0]?.request.change
   const isChoosing = query.own !== undefined
   const wanted = form ? form.text('seat') : !isChoosing && act?.kind === 'succeed' && keyOf(act)
@@ -79,8 +87,9 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
       [t.leaving, userText(offer.from)],
       [t.joining, userText(offer.to)],
     ]),
+    standsIn && paragraph(t.standIn),
     paragraph(offer.act.office === 'trustee' ? t.ofTrustee : t.story),
   ]
   const page = { ...signingAt('successor', election, plan, { seat: offer.key }), title, summary, more: other }
-  return signingPage(request, { ...page, button: t.sign }, form)
+  return signingPage(request, { ...page, ...(standsIn && { signatures: undefined }), button: t.sign }, form)
 }

@@ -3,10 +3,10 @@
  * others. Names come only from this desk's register or its clerk's typing, and travel in POST requests.
  */
 import { toHex } from '../../../../core/base/index.ts'
-import { provisionsOf } from '../../../../core/ledger/index.ts'
+import { maxRemovals } from '../../../../core/ledger/index.ts'
 import { type Html, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
-import { unseenProblems } from '../../../office/spares/plan.ts'
+import { givesCodes, unseenProblems } from '../../../office/spares/plan.ts'
 import { entryText } from '../../../office/spares/words.ts'
 import type { VoterChangeRow, VoterRegister } from '../../../office/voters/voter-register.ts'
 import { recordsOf } from '../../model/members.ts'
@@ -68,7 +68,7 @@ async function screenOf(
   const { texts } = request
   const { uuid } = election
   const { title, ...t } = texts.spares
-  if (!recordsOf(election).some((record) => record.roll && provisionsOf(record).spares))
+  if (!recordsOf(election).some((record) => record.roll && maxRemovals(record) > 0))
     return { title, body: paragraph(textOf((all) => all.spares.fixed, texts.tag)) }
   const register = await signersRegister(election)
   if (register === undefined) return { title, body: paragraph(texts.noRegister) }
@@ -79,6 +79,7 @@ async function screenOf(
   })
   // The waiting changes and the latest made one stand first.
   const current = register.changes.filter(({ state }) => state === 'waiting').length + 1
+  const hasSpares = recordsOf(election).some(givesCodes)
   const isAdding =
     form?.text('cause') === 'add' ||
     register.changes.some(({ kind, state }) => kind === 'add' && state === 'waiting')
@@ -96,12 +97,13 @@ async function screenOf(
         paragraph(textOf((all) => all.returnCodes.handOut, texts.tag)),
       heading(t.change),
       electionForm('spares', uuid, searchFields(texts, errors)),
-      details(
-        t.add,
-        [paragraph(t.addStory), additionForm(request, election, register, errors, form)],
-        isAdding,
-      ),
-      paragraph(t.unused({ count: register.unusedSpares.length })),
+      hasSpares &&
+        details(
+          t.add,
+          [paragraph(t.addStory), additionForm(request, election, register, errors, form)],
+          isAdding,
+        ),
+      hasSpares && paragraph(t.unused({ count: register.unusedSpares.length })),
       rows.length > current && list(rows.slice(current), 'rows'),
     ],
   }
@@ -141,7 +143,9 @@ async function find(request: PageRequest, election: DeskElection, form: Form): P
   const found = findPeople((await paperPeopleOf(election)) ?? [], name)
   const count = found.length
   if (count === 0) return screenOf(request, election, { name: name === '' ? voting.noName : voting.nobody })
-  const causes: readonly Cause[] = ['lost', 'stolen', 'proxy', 'remove']
+  const causes: readonly Cause[] = recordsOf(election).some(givesCodes)
+    ? ['lost', 'stolen', 'proxy', 'remove']
+    : ['stolen', 'remove']
   return {
     title: t.change,
     back: [linkTo('spares', { election: election.uuid }), t.title],
@@ -157,7 +161,7 @@ async function find(request: PageRequest, election: DeskElection, form: Form): P
       choices({
         name: 'cause',
         legend: t.reason,
-        value: 'lost',
+        value: causes[0]!,
         options: causes.map((value) => ({ value, text: t.causes[value] })),
       }),
       actions(button(texts.continue, 'check')),

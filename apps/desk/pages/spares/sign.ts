@@ -3,7 +3,7 @@ import { toHex } from '../../../../core/base/index.ts'
 import { Impossible } from '../../../office/impossible.ts'
 import { textOf } from '../../../office/message.ts'
 import { notePerson } from '../../../office/spares/added.ts'
-import { type Decision, planVoterChange } from '../../../office/spares/plan.ts'
+import { type Decision, givesCodes, planVoterChange } from '../../../office/spares/plan.ts'
 import { mayHidePaperBallot } from '../../../office/spares/words.ts'
 import { cleanName, faultOfName } from '../../../office/voters/names.ts'
 import { scaleOf } from '../../../office/voters/scale.ts'
@@ -112,7 +112,7 @@ function additionIn(
 async function choiceIn(
   { texts }: PageRequest,
   { folder }: DeskElection,
-  { people }: VoterRegister,
+  { people, elections }: VoterRegister,
   form: Form,
   cause: Cause,
 ): Promise<Typed> {
@@ -121,5 +121,9 @@ async function choiceIn(
   if (person === undefined) return { errors: { name: texts.voting.noName } }
   const file = await paperFileOf(folder).read()
   const isTicked = [...file.waiting, ...file.sent].some(({ credential }) => credential === chosen)
-  return isTicked ? { errors: { '': texts.voting.cases.ticked } } : { kind: KINDS[cause], person }
+  // If no new code could vote, a stolen one can still be revoked.
+  const isRevoked = cause === 'stolen' && !elections.some(({ record }) => givesCodes(record))
+  return isTicked
+    ? { errors: { '': texts.voting.cases.ticked } }
+    : { kind: isRevoked ? 'remove' : KINDS[cause], person }
 }

@@ -6,8 +6,8 @@ import { ADVERSARIES } from './adversaries/index.ts'
 import { TRICKS } from './elections/tricks/index.ts'
 import { runPlanted } from './planted/run.ts'
 import { PROFILES } from './profiles.ts'
-import { NETWORKS, SIMULATIONS, type Simulation } from './simulations.ts'
-import { type Judged, work } from './workers.ts'
+import { NETWORKS, SIMULATIONS } from './simulations.ts'
+import { type Judged, type Simulation, work } from './workers.ts'
 
 /** Where text goes. */
 export interface Streams {

@@ -8,24 +8,12 @@ import { electionsReport, electionsReportText } from './elections/report.ts'
 import { runElection } from './elections/run.ts'
 import type { Outcome as ElectionOutcome } from './elections/types.ts'
 import { PLANTED } from './planted/index.ts'
-import type { Suite } from './planted/types.ts'
 import { profileNames } from './profiles.ts'
 import { report, reportText } from './report.ts'
 import { ROLLBACKS } from './rollbacks/simulation.ts'
 import { type Outcome, run } from './run.ts'
-import type { Judged, Runner, Task } from './workers.ts'
+import type { Simulation, Task } from './workers.ts'
 import { createTally } from './world/tally.ts'
-
-export interface Simulation<O extends Judged = Judged> extends Runner<O>, Suite {
-  /** What `--profile` can name. */
-  readonly profiles: readonly string[]
-  /** Sums up the outcomes, as data and as text. */
-  report(
-    outcomes: readonly O[],
-    seconds: number,
-    commandOf: (seed: number) => string,
-  ): { readonly data: { readonly ok: boolean }; readonly text: string }
-}
 
 export const NETWORKS: Simulation<Outcome> = {
   name: 'networks',

@@ -3,6 +3,7 @@
  * verified. With one job everything happens in this process.
  */
 import { type ChildProcess, fork } from 'node:child_process'
+import type { Suite } from './planted/types.ts'
 import type { WriteLine } from './world/trace.ts'
 
 /** What all outcomes have. */
@@ -18,6 +19,17 @@ export interface Runner<O extends Judged> {
   run(task: Task, write?: WriteLine): Promise<O>
   /** Returns the outcome of a run whose process was lost. */
   lost(task: Task, detail: string): O
+}
+
+export interface Simulation<O extends Judged = Judged> extends Runner<O>, Suite {
+  /** What `--profile` can name. */
+  readonly profiles: readonly string[]
+  /** Sums up the outcomes, as data and as text. */
+  report(
+    outcomes: readonly O[],
+    seconds: number,
+    commandOf: (seed: number) => string,
+  ): { readonly data: { readonly ok: boolean }; readonly text: string }
 }
 
 export interface Work<O> {

@@ -44,14 +44,20 @@ async function goOnWithoutCopy(home: string, context: Context): Promise<void> {
   const wait = await runningWait(home)
   if (wait === undefined)
     throw usageError(`no running node waits for its live copy in ${home}: see what psephos status says`)
-  const done = await context.agrees(consentText(wait))
+  const text = consentText(wait)
+  const done = await context.agrees(text)
   if (done) await new Consent(home).give(wait)
   context.say(
     done
       ? '\nThe node goes on in a moment. It waits again at its next start, so replace a lost copy.'
       : '\nNothing was changed. To go on without the copy, repeat the command with --yes',
   )
-  context.end({ ok: true, done, copies: wait.copies, height: wait.height })
+  const report = {
+    found: { database: 'unchecked' },
+    details: [],
+    ...adviceFields({ lines: [text], way: [], next: [] }),
+  }
+  context.end({ ok: true, ...report, steps: ['go on without the live copy'], done, setAside: [] })
 }
 
 function requireOneChoice(options: Options): void {

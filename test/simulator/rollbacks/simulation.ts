@@ -1,6 +1,6 @@
 /** The simulation of rolled-back disks, with its planted bugs and its report. */
 import type { PlantedBug } from '../planted/types.ts'
-import type { Simulation } from '../simulations.ts'
+import type { Simulation } from '../workers.ts'
 import { CHECKERS } from './checkers.ts'
 import { type Outcome, PROFILES, runRollback } from './run.ts'
 

@@ -4,7 +4,7 @@ import { planOf } from '../simulator/elections/plan.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
 import { judgeArchives } from './simulated-archives.ts'
 
-const PROFILE = 'thief@5'
+const PROFILE = 'thief@6'
 const MAX_SEED = 200
 
 describe('the archives of simulated elections', () => {

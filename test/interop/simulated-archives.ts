@@ -1,5 +1,5 @@
 /** Gives the elections of a simulated run to the official tool and to the plain verifier. */
-import { hasResult, statusOf } from '../../core/ledger/index.ts'
+import { statusOf } from '../../core/ledger/index.ts'
 import { verify } from '../plain-verifier/verify.ts'
 import { type RunOptions, runElection } from '../simulator/elections/run.ts'
 import { SAFE_VERSION } from '../simulator/elections/world/cast.ts'
@@ -47,7 +47,7 @@ async function judge(world: World, uuid: string, role: string): Promise<readonly
   const complaints = [...refusedByTool(evidence.archive)]
   const isOlder = plan.upgrades && plan.version === SAFE_VERSION
   const isVerifiedPlainly =
-    hasResult(record) && role !== 'exchange' && record.tickets === undefined && !isOlder
+    record.result !== undefined && role !== 'exchange' && record.tickets === undefined && !isOlder
   try {
     if (isVerifiedPlainly) verify(evidence)
   } catch (error) {

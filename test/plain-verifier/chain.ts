@@ -102,7 +102,7 @@ export function provedElection(
 ): { record: ElectionRecord; ceremony: Ceremony } {
   const { head, proof } = ANSWER.decode(answer)
   const { stateRoot, version } = certifiedHeader(chain, head)
-  demand(version === 4 || version === 5, 'the head is not of protocol version 4 or 5')
+  demand(version === 4 || version === 5 || version === 6, 'the head is not of protocol version 4, 5 or 6')
   const proofs = ELECTION_PROOF.decode(proof)
   const [proved, encodedCeremony] = [proofs.record[0], proofs.ceremony[0]]
   demand(proved && encodedCeremony, 'the answer has no election')

@@ -1,5 +1,11 @@
 /** Names what has occurred in a run, for the report. */
-import { agreedTotals, closingOf, type ElectionRecord, statusOf } from '../../../core/ledger/index.ts'
+import {
+  agreedTotals,
+  closingOf,
+  type ElectionRecord,
+  isVoided,
+  statusOf,
+} from '../../../core/ledger/index.ts'
 import type { Contest, Outcome, Plan } from './types.ts'
 import type { World } from './world/world.ts'
 
@@ -19,7 +25,7 @@ const FEATURES: Readonly<Record<string, keyof Plan>> = {
 
 type Occurs = (record: ElectionRecord, contest: Contest, world: World) => boolean
 
-/** What can happen to an election of protocol version 5, as its last record shows it. */
+/** What can happen to an election of protocol version 5 or later, as its last record shows it. */
 const ENDINGS: Readonly<Record<string, Occurs>> = {
   copies: ({ roll }, { original }) => original !== undefined && roll !== undefined,
   meetings: ({ board }, { part }) => part === 'motion' && board !== undefined,
@@ -29,8 +35,13 @@ const ENDINGS: Readonly<Record<string, Occurs>> = {
   lots: ({ ending }) => (ending?.declaration?.lots.length ?? 0) > 0,
   'counts at the closing': (record) => record.ending?.count?.begunAt === closingOf(record),
   'strikes after the closing': ({ draft }, _, world) => world.lateStrikes.has(draft.uuid),
-  'retracted strikes': ({ requests }) => requests?.strikeSteps.some((step) => step > 0) ?? false,
+  'retracted strikes': ({ requests, unstrikes = [] }) =>
+    requests?.strikeSteps.some((step) => step > unstrikes.length) ?? false,
   'strikes cut off by a deadline': ({ ending }) => ending?.unfinishedStrikes !== undefined,
+  'strikes taken back': ({ unstrikes }) => unstrikes !== undefined,
+  'sealed ballots': ({ reconciliation }) => reconciliation?.sealed !== undefined,
+  'accepted differences': ({ reconciliation }) => reconciliation?.isAccepted === true,
+  'voided results': isVoided,
 }
 
 /** The names under the heading `endings`. */

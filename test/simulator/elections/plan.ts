@@ -13,6 +13,7 @@ import {
   DESKS,
   ENDINGS_VERSION,
   PRINTER,
+  RECONCILING_VERSION,
   REGISTRARS,
   SAFE_VERSION,
   TRUSTEE_SETS,
@@ -30,7 +31,7 @@ const SETS: readonly TrusteeSet[] = [
 ]
 /** One in so many seeds has return codes. */
 const RETURN_CODES_EVERY = 11
-/** The share of the seeds whose parties cheat under protocol version 4. */
+/** The share of the seeds whose parties cheat under protocol version 4, and of the others under 5. */
 const OLDER_CHANCE = 0.2
 const MAX_FURTHER_TRICKS = 3
 const IN_BLOCKS: readonly string[] = ['false-factor', 'own-shuffles', 'one-voter']
@@ -42,6 +43,7 @@ export const PROFILES: readonly string[] = Object.keys(TRICKS).flatMap((name) =>
   name,
   `${name}@${SAFE_VERSION}`,
   `${name}@${ENDINGS_VERSION}`,
+  `${name}@${RECONCILING_VERSION}`,
 ])
 
 /** Returns the plan of a seed, with one of the {@link PROFILES} if it is given. */
@@ -75,21 +77,23 @@ export function planOf(seed: number, profile?: string): Plan {
   return { ...setting, ...course, seed, isReviewed, faulty, tricks, hasRests }
 }
 
-/** Picks the protocol version, and what only runs of version 5 have. */
+/** Picks the protocol version, and what only runs from version 5 on have. */
 function courseOf(
   { kind, changesPlans, hasReturnCodes, ...setting }: Setting,
   named: string | undefined,
   dice: Dice,
-): Pick<Plan, 'version' | 'upgrades' | 'hasEndings' | 'isMeeting' | 'hasCopy'> {
-  const drawn = dice.chance(OLDER_CHANCE) ? SAFE_VERSION : ENDINGS_VERSION
+): Pick<Plan, 'version' | 'upgrades' | 'hasEndings' | 'isReconciled' | 'isMeeting' | 'hasCopy'> {
+  const later = dice.fork('version').chance(OLDER_CHANCE) ? ENDINGS_VERSION : RECONCILING_VERSION
+  const drawn = dice.chance(OLDER_CHANCE) ? SAFE_VERSION : later
   const version = Number(named ?? drawn)
-  // Version 3 has no changes of plans, so only the upgrade to version 5 can meet them.
-  const upgrades = changesPlans ? version === ENDINGS_VERSION && dice.chance(0.1) : setting.upgrades
-  const hasEndings = version === ENDINGS_VERSION && !upgrades
-  const hasMore = hasEndings && changesPlans && !hasReturnCodes
+  // Version 3 has no changes of plans, so only later upgrades can meet them.
+  const upgrades = changesPlans ? version >= ENDINGS_VERSION && dice.chance(0.1) : setting.upgrades
+  const first = upgrades ? version - 1 : version
+  const [hasEndings, isReconciled] = [first >= ENDINGS_VERSION, first >= RECONCILING_VERSION]
+  const hasMore = hasEndings && !upgrades && changesPlans && !hasReturnCodes
   const isMeeting = hasMore && kind !== 'poll' && dice.chance(0.25)
   const hasCopy = hasMore && !isMeeting && dice.chance(kind === 'poll' ? 0.5 : 0.25)
-  return { version, upgrades, hasEndings, isMeeting, hasCopy }
+  return { version, upgrades, hasEndings, isReconciled, isMeeting, hasCopy }
 }
 
 function pickTrick(dice: Dice, all: readonly Played[]): Played {

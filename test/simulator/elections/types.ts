@@ -51,8 +51,10 @@ export interface Plan extends Setting {
   readonly seed: number
   /** The protocol version under which parties cheat. */
   readonly version: number
-  /** The elections are drafted under protocol version 5: registrars act by requests, release and declare. */
+  /** The elections are drafted under version 5 or later: registrars act by requests, release and declare. */
   readonly hasEndings: boolean
+  /** The elections are drafted under protocol version 6. */
+  readonly isReconciled: boolean
   /** Plans change, and the elections are the roster and two motions of a meeting. */
   readonly isMeeting: boolean
   /** Plans change, and the first election gets a corrected copy if it ends without a result in time. */

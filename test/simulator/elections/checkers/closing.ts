@@ -39,7 +39,7 @@ export const closing: CreateChecker = byMinutes((minutes, proceedings) => {
 function changeFault(minutes: Minutes, change: PlanChange): string | undefined {
   const { provisions, contest, counting, time } = minutes
   const isForClosed = minutes.hasEnding
-    ? change.kind !== 'close' && change.kind !== 'open'
+    ? change.kind !== 'close' && change.kind !== 'open' && !(minutes.isReconciled && 'spare' in change)
     : ['cancel', 'move', 'close'].includes(change.kind)
   if (time >= minutes.closing && !isForClosed) return `"${change.kind}" was made after the voting had ended`
   if (change.kind !== 'cancel' && minutes.hasCountBegun) return `"${change.kind}" was made during the count`

@@ -33,7 +33,7 @@ export const consent: CreateChecker = byMinutes((minutes) => {
       return undefined
     },
     change: ({ kind }) =>
-      kind === 'cancel' || NEEDED[kind] in minutes.provisions
+      kind === 'cancel' || (kind === 'remove' && minutes.isReconciled) || NEEDED[kind] in minutes.provisions
         ? undefined
         : `the draft does not allow "${kind}"`,
     record: (record) => {

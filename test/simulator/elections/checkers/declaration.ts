@@ -27,6 +27,8 @@ export const declaration: CreateChecker = byMinutes((minutes) => {
         return 'the record has other paper totals than enough registrars have signed'
       if (textOf(ending?.declaration?.lots) !== textOf(minutes.declaration?.lots))
         return 'the record has another declaration than enough registrars have signed'
+      if (record.reconciliation?.isAccepted !== minutes.declaration?.acceptsDifference)
+        return 'the record and the signed declaration disagree on accepting a difference'
       if (minutes.declaration === undefined) return undefined
       if (phase !== 'tallied') return `it is declared in phase ${phase}`
       declared ??= outcomeOf(record)

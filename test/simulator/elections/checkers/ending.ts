@@ -44,5 +44,5 @@ export const ending: CreateChecker = ({ truth, ask, fail }) => {
 function needsNoResult(minutes: Minutes): boolean {
   const { contest, phase, isCancelled, opening, closing, hasTooFewBallots, isBelowMinimum } = minutes
   if (phase === undefined) return contest.original !== undefined || contest.part === 'motion'
-  return isCancelled || opening > closing || hasTooFewBallots || isBelowMinimum
+  return isCancelled || opening > closing || hasTooFewBallots || (isBelowMinimum && !minutes.canSeal)
 }

@@ -12,7 +12,7 @@ import type {
   Phase,
   PlanChange,
 } from '../../../../core/ledger/index.ts'
-import type { Contest } from '../types.ts'
+import type { Contest, Plan } from '../types.ts'
 import { WAITING_MS } from '../world/cast.ts'
 import { hex } from './chain.ts'
 
@@ -53,8 +53,9 @@ interface Asked {
 export class Minutes {
   readonly contest: Contest
   readonly provisions: Provisions
-  /** Whether the election is drafted under protocol version 5. */
+  /** Whether the election is drafted under protocol version 5 or later, and under 6. */
   readonly hasEnding: boolean
+  readonly isReconciled: boolean
   /** The voter of each credential that is or was valid. */
   readonly holders: Map<string, Voter> = new Map()
   /** The changes that enough registrars have signed, or the administrator's withdrawal of the draft. */
@@ -70,6 +71,11 @@ export class Minutes {
   /** The phase after the last whole block; undefined before the draft. */
   phase: Phase | undefined
   hasRoll = false
+  /** Whether the count has fixed its ballots, and whether it has given a result. */
+  isFixed = false
+  hasResult = false
+  /** Whether the count has begun by the start of the present block, from protocol version 5 on. */
+  isCounting = false
   /** The time of the last block, and how much of the time before it the network has lost. */
   time = 0
   stalledMs = 0
@@ -77,10 +83,11 @@ export class Minutes {
   #revision = 0
   readonly #requests = new Map<string, Asked>()
 
-  constructor(contest: Contest, hasEnding: boolean) {
+  constructor(contest: Contest, { hasEndings, isReconciled }: Plan) {
     this.contest = contest
     this.provisions = contest.provisions
-    this.hasEnding = hasEnding
+    this.hasEnding = hasEndings
+    this.isReconciled = isReconciled
     this.opening = this.provisions.opensByHand ? Number.POSITIVE_INFINITY : contest.draft.opensAt
     this.closing = contest.draft.closesAt
     for (const { name, credential } of contest.people) this.#admit(name, credential)
@@ -112,6 +119,21 @@ export class Minutes {
     return this.eligible.filter((voter) => voter.ballot !== undefined && !this.#isOnPaper(voter))
   }
 
+  /** The voters whose ballots are in the tally. Too few are not, once the count has begun. */
+  get inTally(): readonly Voter[] {
+    return this.isReconciled && this.isFixed && this.isBelowMinimum ? [] : this.counting
+  }
+
+  /** Whether paper or other electorates let a count go on without too few ballots. */
+  get canSeal(): boolean {
+    const hasPaper = this.provisions.paper === true || this.onPaper.length > 0 || this.totals !== undefined
+    return this.isReconciled && (hasPaper || this.contest.part === 'electorate')
+  }
+
+  get isUncertain(): boolean {
+    return this.isBelowMinimum || (this.totals?.ballots ?? this.onPaper.length) !== this.onPaper.length
+  }
+
   get onPaper(): readonly Voter[] {
     return this.eligible.filter((voter) => this.#isOnPaper(voter))
   }
@@ -124,7 +146,8 @@ export class Minutes {
   /** Whether trustees must ask their operators before they decrypt. */
   get hasTooFewBallots(): boolean {
     const isShortened = this.closing < this.contest.draft.closesAt || this.provisions.opensByHand === true
-    return isShortened && this.counting.length < (this.provisions.closing?.leastVoters ?? 0)
+    const { length } = this.inTally
+    return isShortened && length > 0 && length < (this.provisions.closing?.leastVoters ?? 0)
   }
 
   /** Whether the draft forbids a count of so few ballots. */
@@ -169,8 +192,9 @@ export class Minutes {
     return change.kind === 'close' ? Math.min(this.closing, this.time + NOTICE_MS) : this.closing
   }
 
-  /** Begins a block. */
-  begin(time: number): void {
+  /** Begins a block. `after` is the record after it. */
+  begin(time: number, after: ElectionRecord | undefined): void {
+    this.isCounting = after?.ending?.count !== undefined
     const { reopenMs = 0, latest = 0 } = this.provisions.closing ?? {}
     const isClosed = this.hasEnding && this.time >= this.closing
     this.stalledMs = Math.max(0, time - this.time - WAITING_MS)
@@ -181,7 +205,9 @@ export class Minutes {
   }
 
   /** Ends a block. */
-  end({ phase, roll }: ElectionRecord): void {
+  end({ phase, roll, result }: ElectionRecord): void {
+    this.hasResult = result !== undefined
+    this.isFixed ||= phase === 'decrypting' || this.hasResult
     this.phase = phase
     this.hasRoll = roll !== undefined
   }
@@ -191,13 +217,14 @@ export class Minutes {
   }
 
   strike(credentials: readonly Uint8Array[], registrar: string, isRetraction: boolean): void {
+    const before = this.onPaper.length
     for (const credential of credentials) {
       const voter = this.holders.get(hex(credential))
       if (voter?.credential === undefined || this.#isOnPaper(voter)) continue
       if (isRetraction) voter.strikers.delete(registrar)
       else voter.strikers.add(registrar)
     }
-    if (!isRetraction) this.#revise()
+    if (this.isReconciled ? this.onPaper.length > before : !isRetraction) this.#revise()
   }
 
   /**
@@ -226,6 +253,11 @@ export class Minutes {
     if (act.kind === 'totals') {
       this.totals = act.totals
       this.#voidSignatures('totals')
+      if (this.provisions.reconcile && !this.isCounting) this.#revise()
+    }
+    if (act.kind === 'unstrike') {
+      for (const credential of act.voters) this.holders.get(hex(credential))?.strikers.clear()
+      this.#revise()
     }
     if (act.kind === 'release') this.isReleased = true
     if (act.kind === 'declare') this.declaration = act
@@ -252,7 +284,7 @@ export class Minutes {
 
   #change(change: PlanChange): void {
     this.made.push(change)
-    this.#revise()
+    if (!this.isReconciled || !this.isCounting) this.#revise()
     this.closing = this.closingAfter(change)
     if (change.kind === 'move' || change.kind === 'close') {
       this.reopenUntil = 0

@@ -16,7 +16,7 @@ export const oneVote: CreateChecker = byMinutes((minutes) => ({
   },
   change: (change) => changeFault(minutes, change),
   record: ({ voted, votedWeight }) => {
-    const { counting } = minutes
+    const counting = minutes.inTally
     const weight = counting.reduce((sum, voter) => sum + voter.weight, 0n)
     return voted === counting.length && votedWeight === weight
       ? undefined

@@ -30,7 +30,7 @@ export class Proceedings {
   readonly all: readonly Minutes[]
 
   constructor({ contests, plan }: Truth) {
-    this.all = contests.map((contest) => new Minutes(contest, plan.hasEndings))
+    this.all = contests.map((contest) => new Minutes(contest, plan))
   }
 
   of(uuid: string | undefined): Minutes | undefined {
@@ -50,7 +50,8 @@ export class Proceedings {
   }
 
   add(final: Final, observer?: Observer): void {
-    for (const minutes of this.all) minutes.begin(final.time)
+    for (const minutes of this.all)
+      minutes.begin(final.time, electionIn(final, minutes.contest.draft.uuid)?.record)
     for (const minutes of this.all) observer?.begin(minutes)
     for (const { transaction } of final.transactions) this.#enter(transaction, observer)
     for (const minutes of this.all) {
@@ -92,7 +93,9 @@ export class Proceedings {
       return minutes === undefined ? [] : [{ minutes, act }]
     })
     const isMade = named
-      .map(({ minutes, act }) => !('step' in act) && minutes.sign(act, signature))
+      .map(
+        ({ minutes, act }) => (act.kind === 'unstrike' || !('step' in act)) && minutes.sign(act, signature),
+      )
       .every(Boolean)
     for (const { minutes, act } of named) {
       const made = isMade ? { act, isOutdated: minutes.isOutdated(signature.request) } : undefined

@@ -2,7 +2,7 @@
  * From protocol version 5 on, a count with a reason to wait begins only after a release or its deadline. A
  * release holds only for the figures that its signers saw, and the deadline counts only while the network
  * runs. No count has fewer ballots than the draft's minimum, and the record admits strikes that a deadline
- * cut off.
+ * cut off. With `reconcile`, the release follows the paper totals, and no deadline replaces it.
  */
 import type { CreateChecker } from '../types.ts'
 import type { Minutes } from './minutes.ts'
@@ -30,7 +30,7 @@ export const release: CreateChecker = byMinutes((minutes, proceedings) => {
         deadline: Math.max(own, ...voting.map((one) => one.closing + releaseMs)),
         calmAt: isShaken ? time + (closing?.reopenMs || releaseMs) : (wait?.calmAt ?? 0),
       }
-      const isFree = isReleased || time >= wait.deadline
+      const isFree = isReleased || (time >= wait.deadline && !minutes.provisions.reconcile)
       const obstacle = isFree ? undefined : reasonToWait(minutes, proceedings, wait.calmAt, releaseMs)
       start = { obstacle, isBelowMinimum, cutOff: isReleased ? 0 : missingStrikes(minutes, proceedings) }
     },
@@ -38,15 +38,16 @@ export const release: CreateChecker = byMinutes((minutes, proceedings) => {
       if (act.kind === 'move') wait = undefined
       if (act.kind !== 'release') return undefined
       if (minutes.time < minutes.closing) return 'it is released before its closing'
+      if (minutes.provisions.reconcile && !minutes.totals) return 'it is released without its paper totals'
       return isOutdated ? 'it is released with a signature under other figures' : undefined
     },
-    record: ({ ending }) => {
+    record: ({ ending, voted }) => {
       if (ending?.release !== undefined && !minutes.isReleased)
         return 'the record has a release that does not hold'
       if (isJudged || (ending?.count ?? ending?.failedIn) === undefined) return undefined
       isJudged = true
       if (start.obstacle !== undefined) return `the count has begun, although ${start.obstacle}`
-      if (start.isBelowMinimum && ending?.failedIn === undefined)
+      if (start.isBelowMinimum && ending?.failedIn === undefined && !(minutes.canSeal && voted === 0))
         return 'it counts fewer ballots than its minimum'
       return (ending?.unfinishedStrikes ?? 0) < start.cutOff
         ? `the record does not say that the deadline has cut off ${start.cutOff} strikes`

@@ -23,7 +23,7 @@ export const result: CreateChecker = ({ truth, ask, fail }) => {
         if (record === undefined || record === judged.get(contest)) continue
         judged.set(contest, record)
         const ids =
-          minutes?.counting.map(({ ballot }) => ballot!) ?? boards.lastBallots(contest.draft.uuid).values()
+          minutes?.inTally.map(({ ballot }) => ballot!) ?? boards.lastBallots(contest.draft.uuid).values()
         const fault = rollFault(contest, record, boards) ?? countFault(contest, record, ids, truth, boards)
         if (fault !== undefined) fail(`election ${contest.draft.uuid}: ${fault}`)
         if (record.phase !== 'tallied' || record.paper === undefined || minutes !== undefined) continue

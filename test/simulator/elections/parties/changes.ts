@@ -3,7 +3,13 @@
  * vote, all in random order. The network may stand still over the closing. From protocol version 5 on, the
  * acts go on while the election is closed, and include hasty releases, paper totals and declarations.
  */
-import { awaitsCount, closingOf, isUpcoming, type Transaction } from '../../../../core/ledger/index.ts'
+import {
+  awaitsCount,
+  closingOf,
+  isUpcoming,
+  type Transaction,
+  unstrikeAct,
+} from '../../../../core/ledger/index.ts'
 import { choose } from '../../dice.ts'
 import type { Dice } from '../../types.ts'
 import type { Person } from '../types.ts'
@@ -104,6 +110,7 @@ async function act(stage: acts.Stage, blocks: number): Promise<void> {
   }
 }
 
+/** Some registrars strike off a voter. They may retract that, or take it back once it is made. */
 function strike(stage: acts.Stage, code: Person): void {
   const { world, dice } = stage
   for (const name of someRegistrars(dice)) {
@@ -111,6 +118,11 @@ function strike(stage: acts.Stage, code: Person): void {
     if (world.plan.hasEndings && dice.chance(0.3))
       sendSoon(stage, name, () => acts.aStrike(stage, name, code, true), 1)
   }
+  if (!world.plan.isReconciled || !dice.chance(0.5)) return
+  const { parts: _, ...terms } = acts.aRequest(stage, 'cancel')
+  const act = unstrikeAct(acts.recordOn(stage), [code.credential])
+  const asked = { parts: [{ uuid: stage.contest.draft.uuid, act }], ...terms }
+  for (const name of someRegistrars(dice)) sendSoon(stage, name, () => acts.aSignature(stage, name, asked), 2)
 }
 
 function someRegistrars(dice: Dice): readonly string[] {

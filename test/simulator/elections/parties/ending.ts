@@ -1,7 +1,7 @@
 /**
  * The registrars bring elections of protocol version 5 to their end. They agree on the paper totals, release
  * a count that waits, and declare all results in one request. Careless ones also try to declare before the
- * totals, and to change the totals afterwards.
+ * totals, and to change the totals afterwards. In version 6 they accept sealed ballots, or void the result.
  */
 import * as ledger from '../../../../core/ledger/index.ts'
 import type { Dice } from '../../types.ts'
@@ -32,9 +32,11 @@ export function startEnding(world: World, dice: Dice): Step | undefined {
     totals: delay(),
     release: delay(),
     declare: 1,
+    cancel: 1,
   }
   const lots = dice.chance(0.3) ? [{ question: 0, order: [1, 0] }] : []
   const isCareless = dice.chance(0.3)
+  const wouldVoid = dice.fork('voiding').chance(0.4)
   const inTurn = registrarsInTurn(dice)
   /** The height from which the registrars want each act, by its kind and first election. */
   const since = new Map<string, number>()
@@ -54,13 +56,16 @@ export function startEnding(world: World, dice: Dice): Step | undefined {
       return record === undefined ? [] : [{ contest, record }]
     })
     const isOver = held.length === contests.length && held.every(({ record }) => ledger.hasEnded(record))
-    const totals = (isCareless && !isOver ? [] : held)
+    const totals = held
+      .filter(({ contest }) => !isCareless || isOver || contest.provisions.reconcile)
       .map(trueTotals)
       .filter((parts) => isPossible(world, parts))
     const results = isOver ? declarationOf(held, lots) : []
     if (isCareless && totals.length > 0 && results.length > 0)
       for (const name of inTurn.slice(0, 2)) await sign(name, results, true)
-    const declaration = totals.length === 0 ? results : []
+    const voiding = wouldVoid && isOver ? voidingOf(held) : []
+    const last = voiding.length > 0 ? voiding : results
+    const declaration = totals.length === 0 ? last : []
     for (const parts of [...totals, releaseOf(world, held), declaration].filter((one) => one.length > 0)) {
       const { uuid, act } = parts[0]!
       const from = since.get(`${act.kind} ${uuid}`) ?? world.height
@@ -116,11 +121,23 @@ function releaseOf(world: World, held: readonly Held[]): Parts {
     .filter((part) => isPossible(world, [part]))
 }
 
+function voidingOf(held: readonly Held[]): Parts {
+  const records = held.map(({ record }) => record).filter(ledger.canBeVoided)
+  if (!records.some(ledger.hasUncertainBallots)) return []
+  return records.map(({ draft }) => ({ uuid: draft.uuid, act: { kind: 'cancel' } }))
+}
+
 function declarationOf(held: readonly Held[], lots: readonly ledger.Lot[]): Parts {
+  const isSealed = held.some(({ record }) => record.reconciliation?.sealed)
   return held
     .filter(({ record }) => ledger.statusOf(record) === 'tallied')
     .map(({ record }) => ({
       uuid: record.draft.uuid,
-      act: { kind: 'declare', figures: ledger.resultFigures(record), lots },
+      act: {
+        kind: 'declare',
+        figures: ledger.resultFigures(record),
+        lots,
+        ...(isSealed && { acceptsDifference: true }),
+      },
     }))
 }

@@ -11,7 +11,8 @@ const EXPIRES_AT = GENESIS_TIME + 86_400_000
 /** Returns the request that a registrar signs for these acts. */
 export function requestFor(world: World, name: string, parts: readonly ledger.RequestPart[]): ledger.Request {
   const records = parts.map(({ uuid }) => world.record(uuid)!)
-  const wanted = { parts, reason: '', expiresAt: EXPIRES_AT }
+  const reason = parts.some(({ act }) => ledger.needsReason(act)) ? 'Too few voted online' : ''
+  const wanted = { parts, reason, expiresAt: EXPIRES_AT }
   return ledger.requestToSign(records, wanted, keyOf(name), world.clock.now())
 }
 

@@ -1,5 +1,5 @@
 /**
- * Faults in the rules of protocol version 5: requests, the release of a count, polls, and the declaration.
+ * Faults in the rules of versions 5 and 6: requests, the release of a count, polls, and the declaration.
  */
 import type { PlantedBug } from '../../planted/types.ts'
 
@@ -120,6 +120,7 @@ export const ENDINGS: readonly PlantedBug[] = [
         find: 'if (shortage !== undefined) return failed(closed, shortage)',
         replace: '',
       },
+      { file: 'core/ledger/mixing/mixing.ts', find: 'withBallotsSealed(closed)', replace: 'closed' },
     ],
     convictedBy: ['release'],
     profile: 'thief@5',
@@ -161,8 +162,8 @@ export const ENDINGS: readonly PlantedBug[] = [
     edits: [
       {
         file: ACTS,
-        find: "if (act.kind !== 'withdraw' && act.kind !== 'declare')",
-        replace: "if (act.kind !== 'declare')",
+        find: "act.kind !== 'withdraw' && ",
+        replace: '',
       },
     ],
     convictedBy: ['together'],
@@ -175,7 +176,7 @@ export const ENDINGS: readonly PlantedBug[] = [
     edits: [
       {
         file: CLOSED,
-        find: 'undecidedStrikes(original) + struckOf(original) - struckOf(record)',
+        find: 'undecidedStrikes(original) + madeStrikes(original) - madeStrikes(record)',
         replace: '0',
       },
     ],
@@ -204,5 +205,37 @@ export const ENDINGS: readonly PlantedBug[] = [
     convictedBy: ['declaration'],
     profile: 'other-totals@5',
     seeds: seedsFrom(4),
+  },
+  {
+    name: 'restored-ballot-not-counted',
+    rule: 'a ballot counts again if its strike is taken back',
+    edits: [
+      {
+        file: 'core/ledger/paper/paper.ts',
+        find: 'tallyOf(election).restore(ballot, weight)',
+        replace: 'tallyOf(election)',
+      },
+    ],
+    convictedBy: ['result'],
+    profile: 'thief@6',
+    seeds: seedsFrom(1),
+  },
+  {
+    name: 'certain-result-voided',
+    rule: 'only a result with uncertain ballots can be voided',
+    edits: [
+      { file: 'core/ledger/paper/uncertain.ts', find: 'surplus + missing + sealed > 0', replace: 'true' },
+    ],
+    convictedBy: ['cancelled'],
+    profile: 'thief@6',
+    seeds: seedsFrom(1),
+  },
+  {
+    name: 'released-without-totals',
+    rule: 'with reconcile, the totals come before the release',
+    edits: [{ file: ACTS, find: 'provisionsOf(record).reconcile && lacksTotals(record)', replace: 'false' }],
+    convictedBy: ['release'],
+    profile: 'other-totals@6',
+    seeds: seedsFrom(1),
   },
 ]

@@ -43,6 +43,8 @@ export const SAFE_VERSION = 4
  * The first protocol version in which registrars act by requests, release the count and declare the result.
  */
 export const ENDINGS_VERSION = 5
+/** The first protocol version in which strikes are taken back, ballots stay sealed and results are voided. */
+export const RECONCILING_VERSION = 6
 
 /** How long a ceremony may take. A member can use up four fifths of it, and a second attempt still fits. */
 export const CEREMONY_MS = 300_000

@@ -75,9 +75,10 @@ export function contestsOf(
   if (plan.changesPlans) return changingContests(plan, bare, networkId, dice)
   // A network that upgrades may draft its elections under version 3, which has no companions.
   const hasRules = !plan.upgrades && plan.seed % 2 === 0
+  const reconcile = plan.isReconciled && ({ reconcile: true } as const)
   const provisions: Provisions =
     hasRules && plan.hasEndings
-      ? { countMs: FAILURE_MS, ...(plan.hasPaper && { paper: true, release: true }) }
+      ? { countMs: FAILURE_MS, ...(plan.hasPaper && { paper: true, release: true, ...reconcile }) }
       : {}
   const draft = hasRules ? withRules(bare, provisions) : bare
   const people = VOTERS.map((_, number) => personOf(number, plan, draft, dice))

@@ -54,10 +54,11 @@ function usualFor({ opensAt, closesAt }: ElectionDraft) {
 }
 
 /**
- * Picks one of a few sets of provisions, each with what it adds in protocol version 5. More sets would be
+ * Picks one of a few sets of provisions, each with what it adds from protocol version 5 on. More sets would be
  * slower, because runs share their ballots.
  */
-function provisionsFor(bare: ElectionDraft, { hasEndings, hasReturnCodes }: Plan, dice: Dice): Provisions {
+function provisionsFor(bare: ElectionDraft, plan: Plan, dice: Dice): Provisions {
+  const { hasEndings, isReconciled, hasReturnCodes } = plan
   const usual = usualFor(bare)
   if (hasReturnCodes)
     return {
@@ -71,7 +72,7 @@ function provisionsFor(bare: ElectionDraft, { hasEndings, hasReturnCodes }: Plan
     [usual, {}],
     [usual, {}],
     [usual, withPaper],
-    [usual, withPaper],
+    [usual, isReconciled ? { ...withPaper, leastBallots: 3, reconcile: true } : withPaper],
     [{ ...usual, oneBallot: true }, { leastBallots: 3 }],
     [{ ...usual, opensByHand: true }, {}],
     [{ closing: { ...usual.closing, reopenMs: 0 }, spares: SPARES.length }, { paper: false }],

@@ -53,7 +53,7 @@ describe('a reconciled election', () => {
         peers: [(await aPeer(hub, 'peer', () => view)).address],
         client,
         clock: createManualClock(0),
-        startVerifier: () => createInlineVerifier(),
+        startVerifier: () => createInlineVerifier({ clock: createManualClock(0) }),
         checkShuffle: () => assert.fail('there is no shuffle'),
       })
       const options = { signal: new AbortController().signal, onProgress: () => {} }

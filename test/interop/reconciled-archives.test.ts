@@ -3,7 +3,16 @@ import { strict as assert } from 'node:assert'
 import type { Reconciliation } from '../../core/ledger/index.ts'
 import { verify } from '../plain-verifier/verify.ts'
 import { refusedByTool } from '../support/election/oracle.ts'
-import { aChain, aDraft, recordOf } from '../support/ledger/ledger-builders.ts'
+import * as end from '../support/ledger/endings.ts'
+import { aChange, changeOffices } from '../support/ledger/governance-builders.ts'
+import {
+  aChain,
+  aChainOfVersion,
+  aDraft,
+  anOpenElection,
+  closeElection,
+  recordOf,
+} from '../support/ledger/ledger-builders.ts'
 import { askPeer, type Held, withRecord } from '../support/ledger/plain-evidence.ts'
 import { RECONCILED, type Reconciled, SEALED, UNSTRUCK } from '../support/ledger/reconciled.ts'
 import { requireBeleniosTool } from '../support/programs/belenios-tool.ts'
@@ -47,6 +56,19 @@ describe('the plain verifier, with a reconciled election', () => {
     ]
     for (const [reconciliation, fault] of forgeries)
       assert.throws(() => verify(withRecord(held, { reconciliation })), fault)
+  })
+
+  it('follows the successors that the administrator and the last registrar have seated', async () => {
+    const chain = aChainOfVersion(6)
+    const uuid = anOpenElection(chain)
+    for (const n of [1, 2, 3])
+      changeOffices(chain, aChange('registrar', { leaving: `registrar ${n}`, joining: `registrar ${n + 3}` }))
+    end.agreeOn(chain, uuid, end.succeeding('registrar', 'registrar 1', 'registrar 4'), ['administrator 1'])
+    end.agreeOn(chain, uuid, end.succeeding('registrar', 'registrar 2', 'registrar 5'), ['registrar 4'])
+    closeElection(chain, uuid)
+    end.decryptBy(chain, uuid)
+    end.agreeOn(chain, uuid, end.declaring(), ['registrar 4', 'registrar 5'])
+    assert.deepEqual(verify((await askPeer(chain, uuid)).evidence).declaration?.signers, [0, 1])
   })
 
   it('refuses a record that hides a voiding, or that strikes were taken back', async () => {

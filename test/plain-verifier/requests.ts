@@ -17,7 +17,7 @@ import {
   WHOLE_REQUEST,
 } from './record.ts'
 import { bytes, container, list, type Type, uint } from './ssz.ts'
-import { type Act, REGISTRAR } from './transactions.ts'
+import { type Act, isStandIn, REGISTRAR } from './transactions.ts'
 import { credentialsIn, type Decided } from './voters.ts'
 
 /** The first byte of each act. The changes of plans have the lower ones. */
@@ -114,7 +114,10 @@ class Progress implements Requested {
       demand(isSeated || ![3, 4, 16, 17, 29, 34].includes(kind), 'a registrar signed without its seat')
       return
     }
-    demand(isSeated || whole.parts.length > 1, 'a registrar signed without its seat')
+    demand(
+      isSeated || whole.parts.length > 1 || isStandIn(signed, this.#record),
+      'a registrar signed without its seat',
+    )
     demand(time < whole.expiresAt, 'a request was signed after it had expired')
     const { act } = whole.parts.find(({ uuid }) => uuid === this.#record.draft.uuid)!
     if (act.startsWith(ROLL)) this.acts.push({ ...signed, kind: ROLL_RETRACTION, step: bodyOf(uint(4), act) })
@@ -182,7 +185,10 @@ class Progress implements Requested {
       const others =
         seat < 0 || listed?.signers.includes(seat) ? Infinity : Math.max(1, this.#holders.length - 1)
       const isSame = listed?.office === office && listed.leaving === leaving && listed.joining === joining
-      if (!isSame || !isListed(listed, Math.min(draft.registrarThreshold, others))) return false
+      // From version 6 on, the validators may have removed the keys of all seats that have not signed.
+      const remaining =
+        seat >= 0 && this.#record.reconciliation ? Number(!isStandIn(last, this.#record)) : others
+      if (!isSame || !isListed(listed, Math.min(draft.registrarThreshold, remaining))) return false
       this.#succeed(last, seat, joining)
     } else if (kind === TOTALS) {
       if (!isCertain) return false

@@ -92,7 +92,8 @@ const BODIES: Readonly<Record<number, Type<Partial<Act> & { author: Hex }>>> = {
 }
 const OLDER_KINDS: Readonly<Record<number, number>> = { 22: 3, 23: 4, 25: 18, 26: 6, 27: 1, 28: 17, 37: 4 }
 
-/** The number of the registrars' office in a succession. */
+/** The numbers of offices in a succession. */
+const ADMINISTRATOR = 1
 export const REGISTRAR = 2
 
 function seatOf({ draft, requests }: ElectionRecord, key: Hex): number {
@@ -101,7 +102,18 @@ function seatOf({ draft, requests }: ElectionRecord, key: Hex): number {
   return draft.registrars.indexOf(first)
 }
 
-function hasOffice({ kind, author, seat, whole }: Act, { administrator, draft }: ElectionRecord): boolean {
+/** Whether an administrator of the election signs a registrar's succession, as version 6 allows. */
+export function isStandIn({ author, whole }: Act, record: ElectionRecord): boolean {
+  if (!record.reconciliation || !whole?.parts[0]?.act.startsWith('2602')) return false
+  const successors = (record.requests?.[0]?.successions ?? []).filter(
+    ({ office }) => office === ADMINISTRATOR,
+  )
+  return [record.administrator, ...successors.map(({ joining }) => joining)].includes(author)
+}
+
+function hasOffice(act: Act, record: ElectionRecord): boolean {
+  const [{ kind, author, seat, whole }, { administrator, draft }] = [act, record]
+  if (isStandIn(act, record)) return true
   if (kind === 1) return author === administrator
   // The signer of a request for several elections may have its seat in another one.
   if ([3, 4, 16, 17, 29, 34, 35].includes(kind)) return seat >= 0 || (whole?.parts.length ?? 0) > 1

@@ -89,23 +89,28 @@ const SENTENCES: readonly Row[] = [
 
 /** The first version whose elections have an ending. The following lists are about such elections. */
 const ENDINGS = 5
+const RECONCILIATION = 6
 
-const rowsOf = (list: string): readonly Row[] =>
+const rowsOf = (list: string, from = ENDINGS): readonly Row[] =>
   list
     .trim()
     .split(/,\s+/)
-    .map((text) => [text, ENDINGS])
+    .map((text) => [text, from])
 
 const STATUS_MOVES = rowsOf(`
   nothing to draft, draft to frozen, draft to cancelled, draft to abandoned,
   frozen to open, frozen to closed, frozen to decrypting, frozen to cancelled, frozen to abandoned,
   open to closed, open to sorting, open to decrypting, open to cancelled,
   closed to open, closed to sorting, closed to decrypting, closed to cancelled, closed to failed,
-  sorting to decrypting, sorting to failed, decrypting to tallied, decrypting to failed, tallied to declared`)
+  sorting to decrypting, sorting to failed, decrypting to tallied, decrypting to failed, tallied to declared`).concat(
+  rowsOf('open to failed, tallied to cancelled', RECONCILIATION),
+)
 
 const ACTS = rowsOf(`
   open, close, move, withdraw, replace, proxy, add, remove, cancel, strike, ticketStrike, totals, release, declare,
-  succeed, retracted roll, retracted strike, retracted ticketStrike, retracted cancel`)
+  succeed, retracted roll, retracted strike, retracted ticketStrike, retracted cancel`).concat(
+  rowsOf('unstrike', RECONCILIATION),
+)
 
 const REASONS_TO_WAIT = rowsOf('voting, ballots, release, strikes, request, standstill, copy, others')
 
@@ -113,7 +118,7 @@ const CAUSES = rowsOf(`
   cancelled, notOpened, notReady, tooFewTrustees, tooLittleTime, sameKey, neutralKey, notComputed, tooFewBallots,
   countTimedOut, countGivenUp, ceremonyWaits, step, laterAttempt, moreNames, filesMissing, sparesDiffer,
   rollUnsigned, rollIncomplete, noRoll, noReturnKey, no-certificate, no-commitment, no-dealing, no-key,
-  late-commitment, late-key, bad-share, false-complaint`)
+  late-commitment, late-key, bad-share, false-complaint`).concat(rowsOf('exchangeStalled', RECONCILIATION))
 
 function assertHolds(found: readonly string[], rows: readonly Row[], version: number): void {
   const due = rows.filter(([, from, until = version]) => from <= version && version <= until)

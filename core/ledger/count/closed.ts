@@ -13,7 +13,7 @@
 import { exchangeIn } from '../../election/internal.ts'
 import { MAX_COPY_WAIT_MS } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
-import { closingOf, provisionsOf, releaseMsOf, supportersOf } from '../record/course.ts'
+import { closingOf, madeStrikes, provisionsOf, releaseMsOf, supportersOf } from '../record/course.ts'
 import { countedWith, type FindRecord, isCopy, originalsOf } from '../record/group.ts'
 import { sealsFewBallots, tooFewBallots } from '../record/needs.ts'
 import { isMotion } from '../record/series.ts'
@@ -22,7 +22,7 @@ import { waitingRequestsOf } from '../requests/waiting.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import { waiting } from '../state/life.ts'
 import { withEnding } from '../state/update.ts'
-import { madeStrikes, undecidedStrikes } from '../tickets/tickets.ts'
+import { undecidedStrikes } from '../tickets/tickets.ts'
 import type { Awaited, ElectionRecord, Standstill } from '../types.ts'
 
 /** A block's time, and the time that the network has lost since the previous block. */

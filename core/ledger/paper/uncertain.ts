@@ -1,7 +1,7 @@
 /** Counts the ballots that a result may have too many or too few. Verdicts and voiding share these figures. */
 import { applies } from '../protocol-version.ts'
+import { madeStrikes } from '../record/course.ts'
 import { statusOf } from '../record/status.ts'
-import { madeStrikes } from '../tickets/tickets.ts'
 import type { ElectionRecord } from '../types.ts'
 import { agreedTotals } from './paper-totals.ts'
 

@@ -85,6 +85,19 @@ export function countDeadlineOf(
   return election.reconciliation?.hasNoDeadline ? undefined : election.course?.heldUntil
 }
 
+/**
+ * Counts the voters who are recorded as voting on paper: struck-off voters, and voters whose ticket was never
+ * exchanged for a credential. The number of paper ballots must equal this count.
+ */
+export function votersOnPaper({ paper, tickets }: Pick<ElectionRecord, 'paper' | 'tickets'>): number {
+  return (paper?.struck ?? 0) + (tickets?.absent ?? 0)
+}
+
+/** Counts the strikes that enough registrars have signed, including tickets that are not opened yet. */
+export function madeStrikes(record: Pick<ElectionRecord, 'paper' | 'tickets'>): number {
+  return votersOnPaper(record) + (record.tickets?.waiting ?? 0)
+}
+
 /** Counts the ballots that are on the chain, but not in the archive: struck off, revoked or sealed. */
 export function leftOutCount(election: Pick<ElectionRecord, 'ballots' | 'paper' | 'reconciliation'>): number {
   return election.reconciliation?.sealed ? election.ballots : (election.paper?.leftOut ?? 0)

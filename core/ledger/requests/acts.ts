@@ -10,14 +10,13 @@ import { agreedTotals, areSameTotals, faultOfTotals } from '../paper/paper-total
 import { hasUncertainBallots } from '../paper/uncertain.ts'
 import { applies } from '../protocol-version.ts'
 import { isPlanChange } from '../record/changes-ssz.ts'
-import { provisionsOf } from '../record/course.ts'
+import { provisionsOf, votersOnPaper } from '../record/course.ts'
 import { countedWith, electoratesOf, type FindRecord, familyOf } from '../record/group.ts'
 import { fatalShortage } from '../record/needs.ts'
 import { administratorOf, presentDraft, successionsOf } from '../record/registrars.ts'
 import { isAccepting, isSameAct, isWholeAct } from '../record/requests-ssz.ts'
 import { awaitsCount, hasResult, isVoid } from '../record/status.ts'
 import { allTrustees } from '../record/trustees.ts'
-import { votersOnPaper } from '../tickets/tickets.ts'
 import type {
   Act,
   DeclarationAct,

@@ -2,7 +2,7 @@
 import type { Provisions } from '../../../core/election/rules/index.ts'
 import { type Act, closingOf, type OfficeChange } from '../../../core/ledger/index.ts'
 import { aCeremonyRun } from '../../support/ledger/ceremony-builders.ts'
-import { agreed, atSecond, frozenWith, published, RANGE } from '../../support/ledger/changes.ts'
+import { agreed, atSecond, frozenPoll, frozenWith, published, RANGE } from '../../support/ledger/changes.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
 import * as end from '../../support/ledger/endings.ts'
 import { aChange } from '../../support/ledger/governance-builders.ts'
@@ -26,16 +26,16 @@ const DAY_MS = 86_400_000
 const paperTotals = (ballots: number) => ({ ballots, counts: [[0n, 1n]] })
 const totals = (ballots: number): Act => ({ kind: 'totals', totals: paperTotals(ballots) })
 
-function reach(chain: TestChain, ...seconds: readonly number[]): void {
+export function reach(chain: TestChain, ...seconds: readonly number[]): void {
   for (const second of seconds) extend(chain, [], atSecond(second))
 }
 
-function open(chain: TestChain, provisions: Provisions): void {
+export function open(chain: TestChain, provisions: Provisions): void {
   frozenWith(chain, aDraftWith({ provisions }))
   reach(chain, 10)
 }
 
-function openWithTickets(chain: TestChain, provisions: Provisions): void {
+export function openWithTickets(chain: TestChain, provisions: Provisions): void {
   const { description, companion } = aDraftWith({ provisions })
   const draft = { ...tickets.TWO_OF_THREE, description, companion }
   tickets.freezeElection(chain, tickets.holdExchange(chain, { voters: 3 }), draft)
@@ -43,7 +43,7 @@ function openWithTickets(chain: TestChain, provisions: Provisions): void {
   end.castVotes(chain, uuid, ...[0, 1].map(tickets.credentialNumber))
 }
 
-function changeOffices(chain: TestChain, ...changes: readonly OfficeChange[]): void {
+export function changeOffices(chain: TestChain, ...changes: readonly OfficeChange[]): void {
   decide(chain, { kind: 'offices', changes, from: chain.state.head.height + 3 })
   extend(chain, [])
 }
@@ -109,7 +109,7 @@ const PLAYS: Readonly<Record<string, Story['play']>> = {
   },
   'a poll waits for a longer electorate and for a copy': (chain) => {
     const drafts = end.electorateDrafts(chain, { closing: RANGE, withdrawals: true })
-    const [first, second] = drafts.map((draft) => frozenWith(chain, draft)) as [string, string]
+    const [first, second] = frozenPoll(chain, drafts) as [string, string]
     reach(chain, 10)
     end.agreeOn(chain, second, { kind: 'move', from: atSecond(20), to: atSecond(30) })
     end.strikeOff(chain, second, 0)
@@ -159,12 +159,13 @@ const PLAYS: Readonly<Record<string, Story['play']>> = {
 const OLDER_ELECTION: Story = {
   name: 'an election of version 4 keeps its hold and its kinds, and gets a successor',
   from: 5,
-  until: 5,
-  isUpgraded: true,
-  play: (chain) => {
+  begins: 4,
+  play: (chain, newest) => {
     openWithTickets(chain, { closing: { ...RANGE, earliest: atSecond(30) } })
-    decide(chain, { kind: 'upgrade', version: 5, from: chain.state.head.height + 3 })
-    extend(chain, [])
+    for (let version = 5; version <= newest; version++) {
+      decide(chain, { kind: 'upgrade', version, from: chain.state.head.height + 3 })
+      extend(chain, [])
+    }
     changeOffices(chain, aChange('registrar', { leaving: 'registrar 3', joining: 'registrar 4' }))
     end.agreeOn(chain, uuid, end.succeeding('registrar', 'registrar 3', 'registrar 4'))
     reach(chain, 100)

@@ -8,6 +8,7 @@ import { encodeBlock, genesisFile, RELEASE, rulesOf } from '../../../core/ledger
 import { aChain, aGenesis } from '../../support/ledger/ledger-builders.ts'
 import { ALWAYS_REVIEWING } from '../../support/ledger/review-builders.ts'
 import { ENDING_STORIES } from './ending-stories.ts'
+import { RECONCILING_STORIES } from './reconciling-stories.ts'
 import { type RecordedChain, saveChains } from './recording.ts'
 import { STORIES } from './stories.ts'
 
@@ -15,12 +16,13 @@ const version = Number(process.argv[2])
 assert.ok(rulesOf(RELEASE, version), 'name a protocol version that this release knows')
 
 const chains: RecordedChain[] = []
-for (const { name, from = 1, until = version, isUpgraded, isReviewed, play } of [
+for (const { name, from = 1, until = version, isUpgraded, begins, isReviewed, play } of [
   ...STORIES,
   ...ENDING_STORIES,
+  ...RECONCILING_STORIES,
 ]) {
   if (version < from || version > until) continue
-  const protocolVersion = isUpgraded ? version - 1 : version
+  const protocolVersion = begins ?? (isUpgraded ? version - 1 : version)
   const genesis = aGenesis({ validators: 4, noticeBlocks: 2, protocolVersion })
   const chain = aChain(genesis, isReviewed ? ALWAYS_REVIEWING : RELEASE)
   await play(chain, version)

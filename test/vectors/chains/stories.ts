@@ -78,6 +78,8 @@ export interface Story {
   readonly until?: number
   /** Whether the chain begins with the version before. */
   readonly isUpgraded?: true
+  /** The version with which the chain begins, if that is always the same. */
+  readonly begins?: number
   /** Whether validators review even a small count. */
   readonly isReviewed?: true
   /** Adds blocks to an empty chain of four validators. */

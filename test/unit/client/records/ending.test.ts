@@ -134,12 +134,12 @@ describe('the records of an election with an end', () => {
       const provisions = { release: true, releaseMs: 60_000, countMs: 60_000, leastBallots } as const
       const scene = aVotedElection(provisions, [2, 2])
       const { chain, uuid } = scene
-      for (const registrar of [1, 2]) strike(scene, registrar, [0])
+      agree(scene, { kind: 'remove', credential: credentialOf(0) })
       closeElection(chain, uuid)
       act(scene)
       runUntil(chain, chain.state.head.time + 70_000)
       assert.equal(statusOf(recordOf(chain, uuid)), 'failed')
-      assert.equal(await story(scene), `rollStrike rollStrike ${expected}`)
+      assert.equal(await story(scene), `change change changed ${expected}`)
       const client = await aClientOn(scene)
       const exported = await client.export(uuid)
       await client.urn(exported)

@@ -35,8 +35,9 @@ import {
 } from '../../../support/ledger/ledger-builders.ts'
 import { assertRefused } from '../../../support/ledger/refusals.ts'
 import * as tickets from '../../../support/ledger/ticket-builders.ts'
-import { aNetwork, assertSurvivesRestart, opened, reach, UUID } from './stage.ts'
+import { assertSurvivesRestart, opened, reach, UUID } from './stage.ts'
 
+/** A number is the only protocol version that takes the act. The tallied election has an uncertain ballot. */
 const TABLE = `
   act           draft  frozen  open  closed  sorting  decrypting  tallied  declared  cancelled  abandoned  failed
   roll          x      -       -     -       -        -           -        -         -          -          -
@@ -44,15 +45,16 @@ const TABLE = `
   close         -      -       x     -       -        -           -        -         -          -          -
   move          x      x       x     x       -        -           -        -         -          -          -
   withdraw      x      x       x     x       -        -           -        -         -          -          -
-  replace       x      x       x     x       -        -           -        -         -          -          -
-  proxy         x      x       x     x       -        -           -        -         -          -          -
-  add           x      x       x     x       -        -           -        -         -          -          -
+  replace       x      x       x     5       -        -           -        -         -          -          -
+  proxy         x      x       x     5       -        -           -        -         -          -          -
+  add           x      x       x     5       -        -           -        -         -          -          -
   remove        x      x       x     x       -        -           -        -         -          -          -
   strike        -      x       x     x       -        -           -        -         -          -          -
   ticketStrike  -      x       x     x       -        -           -        -         -          -          -
+  unstrike      -      6       6     6       -        -           -        -         -          -          -
   totals        -      -       -     x       x        x           x        -         -          -          -
   release       -      -       -     x       -        -           -        -         -          -          -
-  cancel        x      x       x     x       -        -           -        -         -          -          -
+  cancel        x      x       x     x       -        -           6        -         -          -          -
   declare       -      -       -     -       -        -           x        -         -          -          -
   succeed       x      x       x     x       x        x           x        -         x          x          x`
 
@@ -88,6 +90,7 @@ const ACTS: Readonly<Record<Act['kind'], end.Asked>> = {
   remove: { kind: 'remove', credential: voter },
   strike: { kind: 'strike', voters: [voter], step: 0 },
   ticketStrike: { kind: 'ticketStrike', voters: [tickets.ticketOf(1)], step: 0 },
+  unstrike: end.unstriking(4),
   totals: totals(2),
   release: end.RELEASE,
   cancel: end.CANCEL,
@@ -100,8 +103,8 @@ interface Stations extends Readonly<Record<Status, TestChain>> {
   readonly halfSigned: TestChain
 }
 
-function stationsOfLife(): Stations {
-  const chain = aNetwork()
+function stationsOfLife(version: number): Stations {
+  const chain = aChainOfVersion(version)
   tickets.holdExchange(chain, { voters: 2 })
   const draft = aDraftWith(
     {
@@ -132,7 +135,10 @@ function stationsOfLife(): Stations {
     halfSigned,
     draft: after(() => extend(chain, [second!])),
     abandoned: after((copy) => reach(copy, 50), aCopy(chain)),
-    frozen: after(() => extend(chain, parts.keys)),
+    frozen: after(() => {
+      extend(chain, parts.keys)
+      end.strikeOff(chain, UUID, 4)
+    }),
     open: after(() => {
       end.agreeOn(chain, UUID, { kind: 'open' })
       end.castVotes(chain, UUID, 0, 1, 2)
@@ -148,7 +154,7 @@ function stationsOfLife(): Stations {
     decrypting: after(() => tickets.openTickets(chain)),
     tallied: after(() => {
       end.decryptBy(chain, UUID, ['trustee 1', 'trustee 2'])
-      end.agreeOn(chain, UUID, totals(1))
+      end.agreeOn(chain, UUID, totals(3))
     }),
     declared: after(() => end.agreeOn(chain, UUID, end.declaring())),
   }
@@ -157,47 +163,54 @@ function stationsOfLife(): Stations {
   return stations
 }
 
-describe('an act of registrars', () => {
-  const [headings, ...rows] = TABLE.trim()
-    .split('\n')
-    .map((line) => line.trim().split(/ +/))
-  const statuses = headings!.slice(1) as Status[]
-  let stations: Stations
-  before(() => {
-    stations = stationsOfLife()
-  })
-
-  for (const [kind, act] of Object.entries(ACTS))
-    it(`of kind ${kind} is possible only in its statuses`, () => {
-      const cells = statuses.map((status) => {
-        const isRoll = kind === 'roll'
-        const chain = aCopy(isRoll && status === 'draft' ? stations.halfSigned : stations[status])
-        const signature = end.askedBy(chain, 'registrar 1', UUID, act, isRoll)
-        const checked = checkTransaction(chain.state, signature, chain.state.head.time + 1)
-        if (!checked.ok) return REFUSALS[status].test(checked.error.detail) ? '-' : checked.error.detail
-        extend(chain, isRoll ? [signature] : [signature, end.askedBy(chain, 'registrar 2', UUID, act)])
-        return 'x'
-      })
-      assert.deepEqual(
-        [kind, ...cells],
-        rows.find(([name]) => name === kind),
+for (const version of [5, 6])
+  describe(`an act of registrars in protocol version ${version}`, () => {
+    const [headings, ...rows] = TABLE.trim()
+      .split('\n')
+      .map((line) =>
+        line
+          .replace(/\d/g, (only) => (Number(only) === version ? 'x' : '-'))
+          .trim()
+          .split(/ +/),
       )
+    const statuses = headings!.slice(1) as Status[]
+    let stations: Stations
+    before(() => {
+      stations = stationsOfLife(version)
     })
 
-  it('finds the same election in each status after a restart', async () => {
-    for (const chain of Object.values(stations)) await assertSurvivesRestart(aCopy(chain))
-  })
+    for (const [kind, act] of Object.entries(ACTS))
+      it(`of kind ${kind} is possible only in its statuses`, () => {
+        const cells = statuses.map((status) => {
+          const isRoll = kind === 'roll'
+          const chain = aCopy(isRoll && status === 'draft' ? stations.halfSigned : stations[status])
+          const signature = end.askedBy(chain, 'registrar 1', UUID, act, isRoll)
+          const checked = checkTransaction(chain.state, signature, chain.state.head.time + 1)
+          if (!checked.ok && /before protocol version 6/.test(checked.error.detail)) return '-'
+          if (!checked.ok) return REFUSALS[status].test(checked.error.detail) ? '-' : checked.error.detail
+          extend(chain, isRoll ? [signature] : [signature, end.askedBy(chain, 'registrar 2', UUID, act)])
+          return 'x'
+        })
+        assert.deepEqual(
+          [kind, ...cells],
+          rows.find(([name]) => name === kind),
+        )
+      })
 
-  it('finds the election closed from its closing on, even before a block closes it', () => {
-    const { open } = stations
-    const isTaken = (act: end.Asked, time: number): boolean =>
-      checkTransaction(open.state, end.askedBy(open, 'registrar 1', UUID, act), time).ok
-    assert.deepEqual(
-      [isTaken(end.RELEASE, atSecond(60) - 1), isTaken(end.RELEASE, atSecond(60))],
-      [false, true],
-    )
+    it('finds the same election in each status after a restart', async () => {
+      for (const chain of Object.values(stations)) await assertSurvivesRestart(aCopy(chain))
+    })
+
+    it('finds the election closed from its closing on, even before a block closes it', () => {
+      const { open } = stations
+      const isTaken = (act: end.Asked, time: number): boolean =>
+        checkTransaction(open.state, end.askedBy(open, 'registrar 1', UUID, act), time).ok
+      assert.deepEqual(
+        [isTaken(end.RELEASE, atSecond(60) - 1), isTaken(end.RELEASE, atSecond(60))],
+        [false, true],
+      )
+    })
   })
-})
 
 describe('the transactions that requests replace', () => {
   it('are refused by an election of version 5', () => {

@@ -16,6 +16,7 @@ import { aDraftWith, draftBy } from '../../../support/ledger/companions.ts'
 import * as end from '../../../support/ledger/endings.ts'
 import {
   aChain,
+  aChainOfVersion,
   aDecryption,
   aDraft,
   cast,
@@ -28,7 +29,7 @@ import {
 import { ALL_TYPES, anAnyBallot, aShuffle } from '../../../support/ledger/mixing-builders.ts'
 import { assertLastRefused, assertRefused } from '../../../support/ledger/refusals.ts'
 import * as tickets from '../../../support/ledger/ticket-builders.ts'
-import { aNetwork, assertImpossible, assertSurvivesRestart, DAY_MS, opened, reach, UUID } from './stage.ts'
+import { assertImpossible, assertSurvivesRestart, DAY_MS, opened, reach, UUID } from './stage.ts'
 
 function failureOf(chain: TestChain): unknown {
   const { ending } = recordOf(chain, UUID)
@@ -92,9 +93,9 @@ describe('a count that a trustee never finishes', () => {
   })
 })
 
-describe('a count of too few ballots', () => {
+describe('a count of too few ballots in protocol version 5', () => {
   it('T48 never begins, also if a strike has made them too few', async () => {
-    const chain = opened({ leastBallots: 3, releaseMs: 1000 })
+    const chain = opened({ leastBallots: 3, releaseMs: 1000 }, {}, 5)
     end.castVotes(chain, UUID, 0, 1, 2)
     end.strikeOff(chain, UUID, 0)
     for (const second of [20, 21]) reach(chain, second)
@@ -104,7 +105,7 @@ describe('a count of too few ballots', () => {
   })
 
   it('T48 does not reach the trustees if opened tickets have made them too few', async () => {
-    const chain = aNetwork()
+    const chain = aChainOfVersion(5)
     const { description, companion } = aDraftWith({ provisions: { leastBallots: 2 } })
     const draft = { ...tickets.TWO_OF_THREE, description, companion }
     tickets.freezeElection(chain, tickets.holdExchange(chain, { voters: 2 }), draft)

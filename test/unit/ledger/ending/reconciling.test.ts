@@ -206,7 +206,7 @@ describe('taking back a strike', () => {
 })
 
 describe('fewer online ballots than the minimum', () => {
-  it('stay sealed, while the paper ballots and the other electorates count', async () => {
+  it('T48 stay sealed, while the paper ballots and the other electorates count', async () => {
     const chain = aNetwork()
     const [small, large] = frozenPoll(chain, end.electorateDrafts(chain, RECONCILING)) as [string, string]
     reach(chain, 10)
@@ -233,6 +233,7 @@ describe('fewer online ballots than the minimum', () => {
     ] as const) {
       const chain = closed([0], { paper, leastBallots: 2, releaseMs: 5000 })
       assert.equal(end.standingOf(chain, UUID), 'closed: ballots')
+      if (!paper) assertImpossible(chain, UUID, end.RELEASE, /needs 2 ballots/)
       runUntil(chain, atSecond(25))
       assert.equal(end.standingOf(chain, UUID), outcome)
     }

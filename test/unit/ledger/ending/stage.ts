@@ -26,8 +26,12 @@ export function aNetwork(): TestChain {
 }
 
 /** Opens the election {@link UUID} with seven voters. It closes at second 20 unless `changes` says otherwise. */
-export function opened(provisions: Provisions = {}, changes: Partial<ElectionDraft> = {}): TestChain {
-  const chain = aNetwork()
+export function opened(
+  provisions: Provisions = {},
+  changes: Partial<ElectionDraft> = {},
+  version: number = NEWEST_VERSION,
+): TestChain {
+  const chain = aChainOfVersion(version)
   const draft = Object.keys(provisions).length === 0 ? changes : aDraftWith({ provisions }, changes)
   anOpenElection(chain, { voters: 7, draft })
   return chain

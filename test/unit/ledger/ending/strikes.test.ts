@@ -180,8 +180,8 @@ describe('a half-signed strike', () => {
     assert.equal(recordOf(chain, UUID).ending?.unfinishedStrikes, 1)
   })
 
-  it('drops a release whose signers could not see it', () => {
-    const chain = opened({ release: true })
+  it('drops a release whose signers could not see it, in version 5', () => {
+    const chain = opened({ release: true }, {}, 5)
     reach(chain, 20)
     const release = end.TWO_REGISTRARS.map((name) => end.askedBy(chain, name, UUID, end.RELEASE))
     extend(chain, [...release, aStrike(chain, UUID, 'registrar 3', [0])])
@@ -189,8 +189,8 @@ describe('a half-signed strike', () => {
     assert.equal(end.standingOf(chain, UUID), 'closed: release')
   })
 
-  it('voids the signatures under a release that were given before it', () => {
-    const chain = opened({ release: true })
+  it('voids the signatures under a release that were given before it, in version 5', () => {
+    const chain = opened({ release: true }, {}, 5)
     reach(chain, 20)
     const [first, last] = end.TWO_REGISTRARS.map((name) => end.askedBy(chain, name, UUID, end.RELEASE))
     extend(chain, [first!, aStrike(chain, UUID, 'registrar 3', [0])])

@@ -239,8 +239,8 @@ describe('a release', () => {
     )
   })
 
-  it('T48 needs as many ballots as the draft states', () => {
-    const chain = opened({ release: true, leastBallots: 3 })
+  it('T48 needs as many ballots as the draft states, in version 5', () => {
+    const chain = opened({ release: true, leastBallots: 3 }, {}, 5)
     end.castVotes(chain, UUID, 0, 1, 2)
     reach(chain, 20)
     assert.equal(standing(chain), 'closed: release')

@@ -9,8 +9,8 @@
  *
  * Remaining risks (docs/security/risks.md):
  * - A clock that is wrong at the start, or for longer than `CLOCK_HOLD_MS`, is believed.
- * - The pause of a virtual machine may look like a jump. The only validator of a network then dates its blocks
- *   in the past during the hold, and takes ballots although the closing may have passed.
+ * - The pause of a virtual machine may look like a jump. The only validator of a network then dates its
+ *   blocks in the past during the hold, and takes ballots although the closing may have passed.
  */
 import type { Clock } from './clock.ts'
 import { CLOCK_HOLD_MS, MAX_CLOCK_SLEW, MAX_CLOCK_STEP_MS, UPTIME_PRECISION_MS } from './limits.ts'

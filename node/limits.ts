@@ -18,13 +18,13 @@ export const MAX_CLOCK_STEP_MS = 10_000
 export const MAX_CLOCK_SLEW = 0.1
 /**
  * How long a jump must last before a daemon believes it. NTP has then asked twice at its shortest usual
- * interval of 64 seconds. A longer hold would keep a machine whose clock was corrected in the past for longer.
+ * interval of 64 seconds. The hold is short, because it also delays a correction.
  */
 export const CLOCK_HOLD_MS = 180_000
 /** Maximum error of the system's uptime, which macOS counts in whole seconds. */
 export const UPTIME_PRECISION_MS = 1500
 
-/** The open files that are kept for the database (74), Node.js, the home, and threads other than verifiers. */
+/** The open files for the database (74), Node.js, the home, and threads other than verifiers. */
 export const RESERVED_FILES = 224
 /** The open files of a thread's event loop. */
 export const FILES_PER_THREAD = 6

@@ -144,8 +144,8 @@ function decryptionText({ name, kind, reason }: HomeFacts['waiting'][number]): s
     )
   if (reason === 'no-copy')
     return (
-      `A decryption for "${name}" waits until the live copy has its block. Start the copy. Allow it only if ` +
-      'the copy is lost, and never if a result of this election was ever published.'
+      `A decryption for "${name}" waits until the live copy has its block. Start the copy. Allow it only ` +
+      'if the copy is lost, and never if a result of this election was ever published.'
     )
   if (kind === 'tickets') {
     const why = reason === 'restored' ? 'this home was restored' : 'a registrar has a successor'

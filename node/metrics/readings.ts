@@ -175,7 +175,7 @@ const READINGS: Readonly<Record<string, Reading>> = {
     read: ({ report }) => report.checks.map(({ name, ok }) => [name, Number(ok)]),
   },
   health_situation: {
-    help: '1 for each situation that the node has diagnosed, such as cut-off. Bad: 1; psephos status says more.',
+    help: '1 for each situation that the node has diagnosed, such as cut-off. Bad: 1; see psephos status.',
     label: 'code',
     read: ({ report }) =>
       SITUATION_CODES.map((code) => [code, Number(report.situations.some((one) => one.code === code))]),

@@ -1,4 +1,4 @@
-/** Opens the ports for pages, ACME and metrics. A validator needs none of them, so a failure never stops it. */
+/** Opens the ports for pages, ACME and metrics. A validator needs none of them, so no failure stops it. */
 import { reasonOf } from '../../core/base/index.ts'
 import { type Clock, sleep } from '../clock.ts'
 import { type ClosedPort, closedPortText } from './closed-port.ts'

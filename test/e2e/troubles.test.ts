@@ -71,7 +71,7 @@ describe('a validator', () => {
       }
     }))
 
-  it('follows a sleep, keeps an election open while its clock is wrong, and stops although its log hangs', () =>
+  it('follows a sleep, closes no election by a wrong clock, and stops although its log hangs', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
       const town = await someOffices(join(directory, 'town'), 1)
       const home = town.homes[0]!

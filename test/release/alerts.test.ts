@@ -1,4 +1,4 @@
-/** Real daemons and a real Prometheus: each fault fires an alert for its node, and a healthy rest fires none. */
+/** Real daemons and a real Prometheus: each fault fires an alert for its node, and a rest fires none. */
 import { strict as assert } from 'node:assert'
 import { execFileSync } from 'node:child_process'
 import { appendFileSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'

@@ -171,8 +171,8 @@ async function holdOnVersion5(both: Releases): Promise<NewerIds> {
   await young.run(`election declare ${declared} --yes ${REGISTRAR}`)
   await young.reach(SECOND, 'declared', declared)
   await verifyAcross(both, declared, 'declared')
-  await young.run(`records ${declared} --declaration ./declaration.html ${HOME}`)
-  await old.run(`verify ./declaration.html ${GENESIS}`)
+  await old.run(`records ${declared} --declaration ./declaration.html ${HOME}`)
+  await young.run(`verify ./declaration.html ${GENESIS}`)
   await old.run(`backup ${HOME} --out ./backup`)
   return { declared, closed, running }
 }

@@ -124,6 +124,13 @@ describe('psephos/office', () => {
       await assert.rejects(first.makeCodes(id, { voters, out: path('late') }), /accepted its roll/)
     }))
 
+  it('warns of a column that may say who is a voter', () =>
+    inOffice(async ({ first, publish, path, warnings }) => {
+      const marked = ['yes', 'no'].map((Member, i) => ({ name: `Ida ${i}`, columns: { Member } }))
+      await first.makeCodes(await publish(DRAFT), { voters: marked, out: path('codes') })
+      assert.match(warnings.join(), /"Member" is not used/)
+    }))
+
   it('makes the rolls of ballot papers and of electorates, and no codes for an exchange', () =>
     inOffice(async (office) => {
       const { administrator, first, publish, path, chain } = office

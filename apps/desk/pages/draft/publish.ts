@@ -119,7 +119,7 @@ async function planHtml(
     papers ? eachPaperHtml(texts, papers.series, ballots) : ballots,
     termsHtml(texts, first, [
       poll !== undefined && [texts.publish.groups, listed(poll.names)],
-      makers.length > 0 && [texts.digits.draft.printer, listed([...new Set(makers)])],
+      makers.length > 0 && [texts.publish.maker, listed([...new Set(makers)])],
     ]),
   ]
   const differences = original && differencesHtml(texts, original, first)

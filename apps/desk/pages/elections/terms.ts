@@ -68,13 +68,12 @@ export function termsHtml(
   const { draft } = election
   const closesAt = closingOf(election)
   const { closing, spares, withdrawals, oneBallot, returnCodes } = provisionsOf(election)
-  const { paper, release, reconcile, leastBallots, maker } = provisionsOf(election)
+  const { paper, release, reconcile, leastBallots } = provisionsOf(election)
   const { earliest = draft.closesAt, latest = draft.closesAt, reopenMs = 0 } = closing ?? {}
   const options = [
     withdrawals && provisions.options.withdrawals,
     oneBallot && provisions.options.oneBallot,
     returnCodes && t.returnCodes,
-    maker && provisions.options.maker,
   ]
   return stack([
     facts([

@@ -52,7 +52,7 @@ describe('desks with a named maker', () => {
       await editor.press('save', { printer: Buffer.from(registrars[1]!).toString('hex') })
       assert.ok(wrongFields({ ...editor.stored(), exchange: false }).includes('has-maker'))
       const review = await scene.browser.open(`publish?election=${editor.election}`)
-      assert.match(review.text, /who makes the codes.{0,80}registrar 2/s)
+      assert.match(review.text, /Codes from.{0,80}registrar 2/s)
       await editor.publish()
       assert.deepEqual(namedMakerOf(recordOf(scene.chain, editor.election)), registrars[1])
       await bringList(scene.browser, editor.election, LIST)

@@ -1,4 +1,4 @@
-/** A real Prometheus that scrapes real nodes every second and looks after the rules that operators load. */
+/** A real Prometheus that scrapes real nodes and looks after the rules that operators load. */
 import { strict as assert } from 'node:assert'
 import { type ChildProcess, spawn } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
@@ -17,15 +17,19 @@ export interface Prometheus {
 
 /**
  * Starts it in a directory; resolves when it answers. Rules are as they are, but do not wait for a minute
- * before they fire.
+ * before they fire. A scrape fails if it takes longer than `interval`.
  */
-export async function startPrometheus(directory: string, nodes: readonly string[]): Promise<Prometheus> {
+export async function startPrometheus(
+  directory: string,
+  nodes: readonly string[],
+  interval = '1s',
+): Promise<Prometheus> {
   const rules = join(directory, 'alerts.yml')
   writeFileSync(rules, readFileSync(ALERTS, 'utf8').replace(/^( +for:) \w+$/gm, '$1 1s'))
   const config = join(directory, 'prometheus.yml')
   const targets = nodes.map((url) => new URL(url).host)
   const settings = {
-    global: { scrape_interval: '1s', scrape_timeout: '1s', evaluation_interval: '1s' },
+    global: { scrape_interval: interval, scrape_timeout: interval, evaluation_interval: '1s' },
     rule_files: [rules],
     scrape_configs: [{ job_name: 'psephos', static_configs: [{ targets }] }],
   }

@@ -180,7 +180,8 @@ describe('the alerts', () => {
     withDirectoryAndClock(async (directory, skipTo) => {
       const stage = await aStage(directory, skipTo)
       const { lone, pair, old } = stage
-      const prometheus = await startPrometheus(directory, [...lone.http, ...pair.http, ...old.http])
+      // Most nodes share this process, which a scrape of each every second would overload on a busy machine.
+      const prometheus = await startPrometheus(directory, [...lone.http, ...pair.http, ...old.http], '4s')
       try {
         for (const [code, [alert, of, cause]] of Object.entries(CASES)) {
           await untilNamed(prometheus, `code="${code}"`)

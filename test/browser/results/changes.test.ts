@@ -27,6 +27,7 @@ import {
 import { aWebPeer } from '../../support/client/web-peers.ts'
 import { atSecond, RANGE } from '../../support/ledger/changes.ts'
 import { aDraftWith, draftBy } from '../../support/ledger/companions.ts'
+import { agreeOn, CANCEL } from '../../support/ledger/endings.ts'
 import {
   aChain,
   aChainOfVersion,
@@ -100,11 +101,10 @@ describe("the observers' page when plans change", () => {
   it('shows the figures of a voided result, and no verdict', async () => {
     const chain = aChain()
     const uuid = aLateList(chain)
-    change(chain, uuid, { kind: 'cancel' })
+    agreeOn(chain, uuid, CANCEL)
     await visiting(chain, async (page) => {
       await page.goto(`${page.url()}#${uuid}`)
       const text = await sees(page, 'have voided this result', 'without a struck-off voter: 2')
-      await page.screenshot({ path: '/tmp/verdict-1.png', fullPage: true }) // SHOT
       assert.match(text, /Yes\D+2\D+2\D+4/)
       assert.doesNotMatch(text, /motion is carried\./)
     })

@@ -209,7 +209,6 @@ describe("the voters' page when plans change", () => {
       await start(page)
       await chooseYes(page)
       await sees(page, 'count only if there are at least 2')
-      await page.screenshot({ path: '/tmp/verdict-2.png', fullPage: true }) // SHOT
       await assertVotersScreen(page, 'minimum')
       await press(page, 'Cast my ballot')
       await page.locator('.done').waitFor()
@@ -221,7 +220,6 @@ describe("the voters' page when plans change", () => {
         await page.locator('main form .actions button')[way]().click()
         await atHeading(page, 'Your ballot stayed sealed')
       }
-      await page.screenshot({ path: '/tmp/verdict-3.png', fullPage: true }) // SHOT
     }))
 
   it('says why a count has failed', () => {

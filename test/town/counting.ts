@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { isBeforeCount } from '../../core/ledger/index.ts'
 import { MINUTE_MS } from './network.ts'
 import { CHOICES, MIN_ONLINE_BALLOTS, paperVotes, type Vote } from './people.ts'
-import type { Town } from './town.ts'
+import type { Town } from './types.ts'
 import { wronglyStruck } from './voting.ts'
 import { RELEASE_MS, type Ward } from './ward.ts'
 

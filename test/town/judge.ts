@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { addFigures, recordFigures } from '../../client/index.ts'
 import { type Decision, decide } from '../../client/verdict/index.ts'
 import { CHOICES, lastVotes, MIN_ONLINE_BALLOTS, paperVotes, plainVerdict, sums } from './people.ts'
-import type { Town } from './town.ts'
+import type { Town } from './types.ts'
 import { wronglyStruck } from './voting.ts'
 import type { Ward } from './ward.ts'
 

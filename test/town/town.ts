@@ -2,7 +2,6 @@
 import { AssertionError, strict as assert } from 'node:assert'
 import { NEWEST_VERSION, statusOf } from '../../core/ledger/index.ts'
 import { createDice } from '../simulator/dice.ts'
-import type { Dice } from '../simulator/types.ts'
 import { cheat } from './cheat.ts'
 import { Clerks } from './clerks.ts'
 import { count } from './counting.ts'
@@ -16,21 +15,11 @@ import {
   visibleCauses,
 } from './judge.ts'
 import { Network } from './network.ts'
-import { CHOICES, type Choice } from './people.ts'
+import { CHOICES } from './people.ts'
 import { drawSetting } from './setting.ts'
+import type { Town } from './types.ts'
 import { repeat, vote } from './voting.ts'
-import { draftWards, type Place, type Ward } from './ward.ts'
-
-export interface Town extends Place {
-  readonly dice: Dice
-  readonly wards: Ward[]
-  readonly clerks: Clerks
-  /** A person takes the favourite with the chance `lead`, and otherwise any choice. */
-  readonly mood: { readonly favourite: Choice; readonly lead: number }
-  readonly events: Set<string>
-  /** Decides whether an event happens, and notes it. */
-  readonly happens: (event: string, chance: number) => boolean
-}
+import { draftWards } from './ward.ts'
 
 export interface Run {
   /** How the election ended, or the promise that psephos broke. */

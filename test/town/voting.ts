@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { closingOf } from '../../core/ledger/index.ts'
 import { MINUTE_MS } from './network.ts'
 import { CHOICES, type Choice, type Person } from './people.ts'
-import type { Town } from './town.ts'
+import type { Town } from './types.ts'
 import { ballotOf, draftCopy, type Ward } from './ward.ts'
 
 /** The chances that a person votes online and on paper, in each half of the voting. */

@@ -10,7 +10,7 @@
  *   a valid shuffle of the previous one's output. The {@link TrusteeBoard} checks all this on this machine.
  * - The number of voters who voted reaches the minimum in the operator's settings and the draft's
  *   `leastBallots`, or the operator has allowed this tally. After an early closing or an opening by hand,
- *   the draft's `leastVoters` applies too.
+ *   the draft's `leastVoters` applies too. No minimum applies to an empty tally.
  * - If the election can have closed before this home was restored, the operator has allowed this tally.
  *   This is required because the home has no record of decryptions made after the backup.
  * - If this node is the only validator, its live copies have the blocks that fixed the tally, or the operator

@@ -10,6 +10,7 @@ import {
   awaitsCount,
   type ElectionRecord,
   isSorted,
+  isVoided,
   madeChanges,
   type PaperTotals,
   provisionsOf,
@@ -110,7 +111,8 @@ export function paperText(record: ElectionRecord, time = 0): string | undefined 
         `because fewer than ${draft.registrarThreshold} registrars have named them.`
       : ''
   const said = struckOff + ticketsText(record) + waiting
-  const takesTotals = isSorted(record) || (applies('requests', record) && awaitsCount(record))
+  const takesTotals =
+    isSorted(record) || isVoided(record) || (applies('requests', record) && awaitsCount(record))
   return takesTotals ? `${said} ${countText(record, time)}` : said
 }
 

@@ -2,10 +2,13 @@
 
 import { strict as assert } from 'node:assert'
 import type { ElectionWithCeremony } from '../../../../client/index.ts'
-import { ok, refuse } from '../../../../core/base/index.ts'
+import { refuse } from '../../../../core/base/index.ts'
+import { createAnyBallot } from '../../../../core/election/internal.ts'
+import { electionOf } from '../../../../core/ledger/index.ts'
 import { memoryDecryptions } from '../../../../node/home/trustee-decryptions.ts'
-import type { TrusteeBoard } from '../../../../node/trustee/board.ts'
-import { ALL_TYPES } from '../../../support/ledger/mixing-builders.ts'
+import { createChainBoard, type TrusteeBoard } from '../../../../node/trustee/board.ts'
+import { cast, secretOf, seededRandom } from '../../../support/ledger/ledger-builders.ts'
+import { ALL_TYPES, answersOf } from '../../../support/ledger/mixing-builders.ts'
 import { aNodeChain, type NodeChain } from '../../../support/node/node-chain.ts'
 import { heldBy } from '../../../support/trustees/material.ts'
 import {
@@ -18,15 +21,25 @@ import {
 } from '../../../support/trustees/on-chain.ts'
 import { answersTo } from '../../../support/trustees/shown.ts'
 
-/** An election without ballots that waits for the decryption of its only trustee. */
-async function aClosedElection(isRanked: boolean): Promise<{ on: NodeChain; view: ElectionWithCeremony }> {
+/** A closed election whose only trustee wants ten voters, and has done what it may. */
+async function aClosedElection(
+  isRanked: boolean,
+  voters = [0],
+): Promise<{ on: NodeChain; view: ElectionWithCeremony }> {
   const on = await aNodeChain()
   const trustee = startTrusteeOn(on, 'A', { minVoters: 10 })
-  const questions = isRanked ? { questions: [ALL_TYPES[2]!] } : {}
-  const { draft, registrars } = await aDraftOn(on, { ...heldBy(0, [], ['A']), ...questions })
+  const type = isRanked ? 2 : 0
+  const { draft, registrars } = await aDraftOn(on, { ...heldBy(0, [], ['A']), questions: [ALL_TYPES[type]!] })
   await on.extend(registrars)
   while (recordOn(on, draft.uuid).phase === 'draft') await finaliseWaiting(on)
   await passTo(on, draft.opensAt)
+  const election = electionOf(recordOn(on, draft.uuid))!
+  const random = seededRandom('ballots')
+  await on.extend(
+    voters.map((voter) =>
+      cast(createAnyBallot(election, secretOf(voter), [answersOf(voter)[type]!], random)),
+    ),
+  )
   await passTo(on, draft.closesAt)
   await finaliseWaiting(on)
   await trustee.stop()
@@ -39,23 +52,38 @@ const withVoters = ({ record, ceremony }: ElectionWithCeremony, voted: number): 
 })
 
 /** Compares the number of voters, as a recount does. */
-const checkTally: TrusteeBoard['checkTally'] = async ({ record }) =>
-  record.voted === 0
-    ? ok(record.mixing ? [new Uint8Array(0)] : [])
-    : refuse('wrong-tally', 'the board has no ballots')
+const recounting = (on: NodeChain): Partial<TrusteeBoard> => ({
+  checkTally: async (election, ...rest) =>
+    election.record.voted === 1
+      ? createChainBoard(on).checkTally(election, ...rest)
+      : refuse('wrong-tally', 'the board has one ballot'),
+})
 
 describe('the minimum of voters: a trustee that wants ten voters', () => {
   it('does not decrypt a tally that it has checked when a quorum then certifies more voters for it', async () => {
     const { on, view } = await aClosedElection(true)
-    const showing = { minVoters: 10, board: { checkTally } }
+    const showing = { minVoters: 10, board: recounting(on) }
     assert.deepEqual(await answersTo(on, 'A', [view, withVoters(view, 10)], showing), [])
-    assert.equal((await answersTo(on, 'A', [view], { board: { checkTally } })).length, 1)
+    assert.equal((await answersTo(on, 'A', [view], { board: recounting(on) })).length, 1)
+  })
+
+  it('decrypts an empty tally, which reveals no vote', async () => {
+    const { view } = await aClosedElection(false, [])
+    assert.equal(view.record.phase, 'tallied')
+  })
+
+  it('does not decrypt a ballot when a quorum certifies that there is none', async () => {
+    for (const isRanked of [false, true]) {
+      const { on, view } = await aClosedElection(isRanked)
+      const showing = { minVoters: 10, board: recounting(on) }
+      assert.deepEqual(await answersTo(on, 'A', [view, withVoters(view, 0)], showing), [])
+    }
   })
 
   it('does not ask its operator about a number of voters that it has not checked', async () => {
     const { on, view } = await aClosedElection(false)
     const decryptions = memoryDecryptions()
-    await answersTo(on, 'A', [withVoters(view, 9)], { minVoters: 10, decryptions, board: { checkTally } })
+    await answersTo(on, 'A', [withVoters(view, 9)], { minVoters: 10, decryptions, board: recounting(on) })
     assert.deepEqual(await decryptions.waiting(), [])
   })
 })

@@ -60,7 +60,7 @@ export function boundsOf(whole: Figures): Bounds | undefined {
   }
 }
 
-/** Whether the difference in number cannot explain that in weight, so that the wrong people are struck off. */
+/** Whether the difference in number cannot explain that in weight, as after a mix-up of voters. */
 function hasOtherWeight({ uncertain }: Figures): boolean {
   const { surplus, missing, weightDifference } = uncertain!
   if (weightDifference === undefined) return false

@@ -165,7 +165,7 @@ function differenceOpen(contest: Contest, isPoll: boolean): OfficeError {
   return new OfficeError(
     'difference-open',
     `${isPoll ? `poll ${id}` : electionName(records[0]!)}: uncertain ballots could change the verdict. ` +
-      `${uncertainLines(decision, ENGLISH_VERDICTS).join(' ')} If the paper totals are wrong, correct them. ` +
+      `${uncertainLines(decision, ENGLISH_VERDICTS).join(' ')} Correct any wrong paper totals. ` +
       'To declare the result as it was counted, add --accept-difference and a public --reason' +
       (isVoidable(contest) ? `. To void it and vote again: ${voiding}` : ''),
   )

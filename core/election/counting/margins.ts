@@ -1,6 +1,6 @@
 /**
  * Tests whether the winners of a count stand, although some ballots may be too many or missing. It never says
- * so if these ballots or the order for ties could change them, but it can refuse a close count that would hold.
+ * so if these ballots or the order for ties could change them, but it can refuse a firm, close count.
  * Declared results depend on its answers, so a sharper test needs a new protocol version.
  */
 import { sortBallots, standingAnswers } from './ballots.ts'

@@ -1,7 +1,7 @@
 /**
  * Tests whether every course that a count in rounds can take has the same winners.
  *
- * It counts with intervals: the quota, the weight of each ballot and the votes of each answer have a lower and
+ * It counts with intervals: the quota, each ballot's weight and the votes of each answer have a lower and
  * an upper bound. If the bounds allow several elections or exclusions, it follows each. An instant runoff has
  * the winner of STV with one seat.
  */
@@ -17,7 +17,7 @@ interface Interval {
   readonly max: number
 }
 
-/** Equal ballots, each with a weight in the interval. They count for the answer at index `at` of `content`. */
+/** Equal ballots, each with a weight in the interval. They count for the answer `content[at]`. */
 interface Pile extends Group<readonly number[]>, Interval {
   readonly at: number
 }

@@ -21,7 +21,7 @@ export function aCountedMotion(chain: TestChain, online: YesAndNo, paper: YesAnd
   return uuid
 }
 
-/** Two vote Yes and three No. The two also vote on paper, but their list comes too late, so the count is 4:3. */
+/** Two vote Yes and three No. The two also vote on paper, but their list is late, so the count is 4:3. */
 export function aLateList(chain: TestChain): string {
   return aCountedMotion(chain, [2, 3], [2, 0], 0)
 }

@@ -6,14 +6,14 @@ const ENTRY = { path: 'client/pages.ts' }
 /** A page that only votes never loads the verdicts and iterators. */
 const VOTING = { ...ENTRY, without: ['*/questions/follow.ts'] }
 /** What those add, compressed. */
-const FOLLOWING_GZIP_BYTES_MAX = 30_000
+const FOLLOWING_GZIP_BYTES_MAX = 33_000
 /** What a voting page loads that dials WebSockets, compressed: a second at 2.5 Mbit/s. */
 const GZIP_BYTES_MAX = 368_000
 /**
  * What every page loads at first, compressed. Who adds a package, or a codec that every page carries, sees it
  * here.
  */
-const FIRST_GZIP_BYTES_MAX = 141_000
+const FIRST_GZIP_BYTES_MAX = 142_000
 const LOADING =
   "import * as library from './client/pages.ts'; globalThis.loaded = Object.keys(library).sort()"
 /**

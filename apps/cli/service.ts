@@ -1,7 +1,7 @@
 /** Fits commands to the service that runs a node: its user, its unit, and systemd's wait for the start. */
 import { execFile } from 'node:child_process'
+import { NodeError } from '../../node/error.ts'
 import { hasUnit, serviceCommands } from '../../node/home/service.ts'
-import { isFailure } from '../office/error.ts'
 import type { Invocation } from './command.ts'
 import type { Context } from './context.ts'
 import { asHomeOwner, otherOwner } from './operating/owner.ts'
@@ -32,7 +32,8 @@ export async function runInHome(name: string, { command, run }: Invocation, give
     await asHomeOwner({ ...options, home }, command.args, () => run(context))
   } catch (error) {
     const { stop } = serviceCommands(home)
-    if (isFailure(error, 'home-in-use') && stop !== undefined) error.message += `. To stop the node: ${stop}`
+    if (error instanceof NodeError && error.code === 'home-in-use' && stop !== undefined)
+      error.message += `. To stop the node: ${stop}`
     throw error
   }
 }

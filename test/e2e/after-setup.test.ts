@@ -133,6 +133,8 @@ describe('a home that setup has made', () => {
           (at) => `${at.replace('0.0.0.0', '127.0.0.1').replace('::', '::1')}/p2p/${peerId}`,
         )
         for (const address of addresses) await psephosJson(['status', '--home', home, '--peer', address])
+        const adopt = ['setup', 'copy', '--home', copy, '--domain', '127.0.0.1', '--service', 'none', '--yes']
+        assert.equal((await psephosJson<{ address: string }>(adopt)).address, addresses[0])
         const own = addresses[0]!.replace(peerId!, (await readHome(home)).peerId!)
         assert.match((await setup('--live-copy', own)).stderr, /the peer id of this node/)
         await setup('--live-copy', addresses[0]!)

@@ -88,7 +88,10 @@ export function withMachines(
       await use(machine(lan, names[0]), machine(lan, names[1]))
     } catch (error) {
       for (const name of names)
-        process.stderr.write((await machine(lan, name).ask("journalctl -n 30 -u 'psephos*'")) ?? '')
+        process.stderr.write(
+          (await machine(lan, name).ask("journalctl -o cat -u 'psephos*' | grep -v blockId | tail -20")) ??
+            '',
+        )
       throw error
     } finally {
       holder.stdin.end()

@@ -66,21 +66,28 @@ describe('the Debian package under systemd', () => {
 
       await copy.halt()
       await goOnWithoutCopy(city, root)
-      await loseBackupFolder(city, root)
-      await losePort(city, root)
     }))
 
-  it("runs a validator behind a sentry, takes root's commands, and leaves only the keys after a purge", () =>
+  it('takes a ballot through the sentry of a restored validator', () =>
     withMachines(media, ['sentry', 'city'], async (sentry, city) => {
-      let root = await logIn(city)
+      const root = await logIn(city)
       await install(root, 'new')
-      await root.runs(`${ALONE} --tls sentry --backup /mnt/backups`, AGREE)
+      await root.runs(`${ALONE} --tls sentry --backup none`, AGREE)
       await addCopy(root, sentry, ` ${OWN_TLS}`)
-      await usesPackagedUnits(root)
       assert.equal(await sentry.ask('echo > /dev/tcp/city.test/7000'), undefined)
       await restore(city, root)
       await openElection(city, root)
       await vote(root, '1-Ada')
+    }))
+
+  it("takes root's commands, reports what is missing, and leaves only the keys after a purge", () =>
+    withMachines(media, ['city', 'unused'], async (city) => {
+      let root = await logIn(city)
+      await install(root, 'new')
+      await root.runs(`${ALONE} ${OWN_TLS} --backup /mnt/backups`, AGREE)
+      await usesPackagedUnits(root)
+      await loseBackupFolder(city, root)
+      await losePort(city, root)
       await maintain(root)
 
       await root.runs(
@@ -184,9 +191,7 @@ async function goOnWithoutCopy(machine: Machine, root: Person): Promise<void> {
 }
 
 async function loseBackupFolder(machine: Machine, root: Person): Promise<void> {
-  await root.runs(
-    'systemctl start psephos-backup@node && rm -r /mnt/backups && ! systemctl start psephos-backup@node',
-  )
+  await root.runs('ls /mnt/backups/*Z && rm -r /mnt/backups && ! systemctl start psephos-backup@node')
   await root.runs('psephos status --home DIR')
   await root.sees('The last backup failed')
   await root.pastes('psephos backup')
@@ -197,7 +202,7 @@ async function losePort(machine: Machine, root: Person): Promise<void> {
   await root.runs('systemctl stop psephos@node')
   await root.runs('systemd-run -u other --socket-property=ListenStream=443 sleep infinity')
   await root.isRefused('psephos setup', '443')
-  await root.runs('systemctl is-active psephos@node && systemctl stop other.socket other.service')
+  await root.runs('systemctl is-active psephos@node && systemctl stop other.socket')
   await townAt(machine, root).hasBlock()
 }
 
@@ -212,6 +217,7 @@ async function restore(machine: Machine, root: Person): Promise<void> {
 
 /** Changes the stopped home as root, without typing the stored passphrase. */
 async function maintain(root: Person): Promise<void> {
+  await root.runs('psephos backup --home DIR --out saved')
   await root.isRefused('psephos db check --home DIR', 'home-in-use')
   await root.pastes('systemctl stop')
   await root.runs('echo damaged > DIR/keys/validator.key')

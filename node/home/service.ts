@@ -15,7 +15,7 @@ export const choicesPath = (home: string): string => join(home, 'setup.json')
 export const logPath = (home: string): string => join(home, 'node.log')
 export const pidPath = (home: string): string => join(home, 'node.pid')
 
-/** Commands for a shell. `stop` is absent if the operator runs the node in a way that psephos does not know. */
+/** Commands for a shell. `stop` is absent if psephos does not know what runs the node. */
 export interface ServiceCommands {
   readonly start: string
   readonly stop?: string

@@ -1,4 +1,4 @@
-# Machines with a running systemd on a bridge without a route out. `lan.ts` calls these functions inside its own
+# Machines with a running systemd on a bridge without a route out. `lan.ts` calls these functions in its own
 # namespaces for mounts, network and processes, so that all of it ends with them.
 # WORK is the test's folder, DEBIAN a bootstrapped Debian, and CGROUPS the test's control groups.
 set -euo pipefail
@@ -24,7 +24,7 @@ connect() {
   ip -n "$1" link set lo up
 }
 
-# Runs a machine until it is off. Its disk lies over the shared Debian. A Node.js with shared libraries, such as
+# Runs a machine until it is off. Its disk lies over Debian. A Node.js with shared libraries, such as
 # conda-forge's, looks for them in ../lib, which is /usr/lib/lib in the package.
 run() {
   mount -t overlay overlay -o "lowerdir=$DEBIAN,upperdir=$1/disk,workdir=$1/work" "$1/root"

@@ -102,7 +102,7 @@ export function withMachines(
   })
 }
 
-/** Returns this process's control groups in the hierarchies that systemd uses. The machines stay below them. */
+/** Returns this process's control groups in systemd's hierarchies. The machines stay below them. */
 function ownGroups(): readonly string[] {
   const text = readFileSync('/proc/self/cgroup', 'utf8')
   const [legacy, unified] = [/:name=systemd:(.*)/.exec(text)?.[1], /^0::(.*)/m.exec(text)?.[1]]

@@ -16,7 +16,7 @@ const PACK = `
   const runtime = { node: readFileSync(process.execPath), licence: Buffer.from('MIT') }
   writeDebianPackage(out + '/' + writeTarball(out), runtime, out)`
 
-/** Makes Debian, and the packages in the folders `old` and `new`. Reuses Debian and `old` if they are there. */
+/** Makes Debian, and the packages in the folders `old` and `new`. Reuses Debian and `old` if they exist. */
 export function makeMedia(directory: string): Media {
   const media = { debian: join(directory, 'debian'), packages: join(directory, 'packages') }
   if (!existsSync(join(media.debian, 'ready'))) bootstrap(media.debian)

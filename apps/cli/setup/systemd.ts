@@ -103,7 +103,7 @@ export async function requireRunnable(
 
 const isPackaged = (self: readonly string[]): boolean => self.at(-1) === PACKAGED.main
 
-/** Returns the text of a unit in `ops/systemd`. Copies it into `units`, unless the package has installed it. */
+/** Returns the text of a unit in `ops/systemd`. Copies it into `units`, unless the package has it. */
 async function provideUnit(units: string, name: string, self: readonly string[]): Promise<string> {
   // The first place is that in the package, the second that in the source.
   const places = ['../..', '../../..'].map((up) => new URL(`${up}/ops/systemd/${name}`, import.meta.url))

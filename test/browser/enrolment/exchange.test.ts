@@ -40,7 +40,8 @@ async function holdElection(stage: EnrolmentStage, skipTo: SkipPagesTo): Promise
   const pages = await Promise.all(VOTERS.map((voter) => enrolled(stage, election, voter)))
   const uuid = exchangeUuid(election.uuid, 0)
   const [scanned = '', typed = '', late = ''] = Array.from({ length: LETTERS }, aCode)
-  const tickets = [scanned, typed, late].map((code) => publicCredential(credentialSecret(uuid, code)))
+  // The skip to the closing is a standstill, which an exchange survives only if all its tickets are used.
+  const tickets = [scanned, typed].map((code) => publicCredential(credentialSecret(uuid, code)))
   await election.publishRoll(tickets.map(toHex))
   const linkOf = (code: string): string => letterLink(stage.town.pages[0]!, uuid, code)
   const { page: telephone } = await aBrowser(stage)

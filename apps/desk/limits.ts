@@ -60,7 +60,7 @@ export const CELL_LENGTH_MAX = 40
 /** Maximum number of kinds of files whose columns the desk remembers. An office has a few sources. */
 export const KNOWN_LISTS_MAX = 50
 
-/** How long registrars have to release a count with paper ballots. That covers a closing on a Friday. */
+/** How long a count with paper waits on a network without `reconcile`. That covers a closing on a Friday. */
 export const RELEASE_WITHIN = '72h'
 
 /** Minimum number of electronic ballots for a count. With two, each voter could work out the other's vote. */

@@ -158,6 +158,8 @@ function* play(
 
   if (end === 'count') {
     closeElection(chain, uuid)
+    // No new code is given out after the closing.
+    asked.delete('replace')
     yield* ending(chain, uuid, book(), strikers.size === 2)
     return
   }

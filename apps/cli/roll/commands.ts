@@ -254,9 +254,9 @@ function defineCarry(roll: Command): void {
     .yes()
     .timeout()
     .explain(`
-Use it only if the paper ballots of the original stay valid, and as soon as the copy has its key and its roll. As
-many registrars as must sign the roll give this command. If the paper ballots are void, leave it out: the count of
-the copy then waits until you release it (\`psephos election release\`).`)
+Signing a copy's roll also signs these strikes, if the copy then has its key and its roll. Otherwise give this
+command as soon as it has both, but only if the paper ballots of the original stay valid. As many registrars
+as must sign the roll must sign the strikes. \`psephos election release\` warns of voters who are left over.`)
     .examples(
       'psephos roll carry UUID --register ./copy/register.csv --old-register ./letters/register.csv ' +
         '--key ./town/registrar-1.key --home ./town/node-1',

@@ -4,13 +4,14 @@
  */
 import { addFigures, haveSameQuestions, recordFigures } from '../../../client/index.ts'
 import { decide } from '../../../client/verdict/index.ts'
-import { canBeVoided, type ElectionRecord } from '../../../core/ledger/index.ts'
+import { canBeVoided, type ElectionRecord, isVoid } from '../../../core/ledger/index.ts'
 import { refused } from '../changes/requests.ts'
 
 /** Returns the elections whose verdict depends on uncertain ballots. Give all electorates of a poll. */
 export function voidableAmong(records: readonly ElectionRecord[]): readonly ElectionRecord[] {
   const isPoll = records.some(({ ending }) => ending?.electorates !== undefined)
   return (isPoll ? [records] : records.map((record) => [record]))
+    .filter((contest) => contest.every((record) => canBeVoided(record) || isVoid(record)))
     .filter((contest) => contest.some(canBeVoided) && haveSameQuestions(contest) && isUncertain(contest))
     .flatMap((contest) => contest.filter(canBeVoided))
 }

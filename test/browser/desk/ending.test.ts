@@ -102,11 +102,11 @@ async function prepare({ town, pat, sam }: Scene): Promise<{ uuid: string; codes
   return { uuid, codes: await printLetters(pat) }
 }
 
-/** The polling station's list arrives after the closing, and has Ben by mistake. */
+/** The polling station's list arrives after the closing, and has Eva by mistake. */
 async function strikeLate({ pat, sam }: Scene): Promise<void> {
   await findDue(pat, 'Count the paper ballots')
   await pat.click('Strike off voters who vote on paper')
-  for (const [i, voter] of VOTERS.slice(0, 2).entries()) {
+  for (const [i, voter] of [VOTERS[0]!, VOTERS[4]!].entries()) {
     await pat.type('Name of the voter', voter)
     for (const name of ['Find', voter]) await pat.click(name)
     await pat.sees(`Review ${i + 1} voter`)
@@ -124,11 +124,11 @@ async function takeBack({ pat, sam }: Scene): Promise<void> {
   await doTask(pat, 'Release the count')
   await pat.sees('paper ballots: 1; voters struck off: 2')
   await pat.click('Take back an agreed strike')
-  await pat.type('Name of the voter', VOTERS[1]!)
-  for (const name of ['Find', VOTERS[1]!]) await pat.click(name)
+  await pat.type('Name of the voter', VOTERS[4]!)
+  for (const name of ['Find', VOTERS[4]!]) await pat.click(name)
   await pat.sign('Sign this change')
   await doTask(sam, 'Decide on a requested change')
-  await sam.sees(VOTERS[1]!)
+  await sam.sees(VOTERS[4]!)
   await sam.sign('Sign this change')
   await sam.sees('Next: Release the count')
 }

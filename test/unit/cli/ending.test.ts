@@ -7,6 +7,7 @@ import { toHex } from '../../../core/base/index.ts'
 import type { Companion } from '../../../core/election/rules/index.ts'
 import {
   type ElectionDraft,
+  isVoided,
   pollDrafts,
   provisionsOf,
   resultFigures,
@@ -16,6 +17,7 @@ import {
 } from '../../../core/ledger/index.ts'
 import * as c from '../../support/ledger/changes.ts'
 import { aDraftWith } from '../../support/ledger/companions.ts'
+import { decryptBy } from '../../support/ledger/endings.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
 import { idIn, inTown, says } from '../../support/office/town.ts'
 import { program, skipWithout } from '../../support/programs/needs.ts'
@@ -96,7 +98,7 @@ describe('psephos election release', () => {
       assert.notEqual(b.recordOf(chain, uuid).phase, 'open')
     }))
 
-  it('refuses too few ballots, and the failed election can be held again with its provisions', () =>
+  it('refuses too few ballots in protocol version 5, and the failed election can be held again', () =>
     inTown(async ({ chain, as, run, path, write, administer }) => {
       const provisions = { paper: true, leastBallots: 3, releaseMs: 2000, countMs: 7_200_000 } as const
       const uuid = anOpenOne(chain, { provisions })
@@ -126,7 +128,7 @@ describe('psephos election release', () => {
       )
       const { election } = JSON.parse(await says(administer('draft', plain, '--json'), /"ok":true/))
       await says(publish(election), /2 voters, but .* at least 3/, 1)
-    }))
+    }, b.aChainOfVersion(5)))
 })
 
 describe('psephos election declare', () => {
@@ -257,7 +259,7 @@ describe('the copy of one electorate', () => {
     inTown(async ({ chain, change, run, path, write, administer }) => {
       const { id, uuids } = aPoll(chain)
       b.extend(chain, c.agreed(chain, uuids[1], { kind: 'cancel' }))
-      await says(run('election', 'copy', uuids[1], '--out', path('a.json')), /takes its place in the poll/)
+      await says(run('election', 'copy', uuids[1], '--out', path('a.json')), /fits the poll/)
       const {
         earliestClosing: _,
         leastVoters: __,
@@ -305,5 +307,27 @@ describe('a retraction', () => {
       await says(change(1, 'retract', uuid, 'roll'), /no longer counts/)
       b.extend(chain, [signature(2)])
       assert.equal(b.recordOf(chain, uuid).roll, undefined)
+    }))
+})
+
+describe('psephos change cancel after the count', () => {
+  it('voids a whole poll if its sealed ballots could decide, even if it names one electorate', () =>
+    inTown(async ({ chain, as, change }) => {
+      const draft = aDraftWith({ rules: ONE_SEAT, provisions: { leastBallots: 2 } }, { questions: [MAYOR] })
+      const names = { poll: 'Mayor', electorates: ['North', 'South'] }
+      const { drafts } = pollDrafts(chain.networkId, b.keyOf('administrator 1'), names, [draft, draft])
+      const [north = '', south = ''] = c.frozenPoll(chain, drafts)
+      b.extend(chain, [], c.atSecond(10))
+      voteFor(chain, north, [0, 1])
+      voteFor(chain, south, [0])
+      b.closeElection(chain, north)
+      for (const seat of [1, 2] as const) await says(as(seat, 'election', 'release', south), /stay sealed/)
+      for (const uuid of [north, south]) {
+        b.extend(chain, [])
+        decryptBy(chain, uuid)
+      }
+      const asked = await says(change(1, 'cancel', north, ...WHY), /This voids the result/)
+      await says(change(2, 'sign', south, idIn(asked)), /The change is made/)
+      assert.ok([north, south].every((uuid) => isVoided(b.recordOf(chain, uuid))))
     }))
 })

@@ -173,6 +173,8 @@ async function holdOnVersion5(both: Releases): Promise<NewerIds> {
   await verifyAcross(both, declared, 'declared')
   await old.run(`records ${declared} --declaration ./declaration.html ${HOME}`)
   await young.run(`verify ./declaration.html ${GENESIS}`)
+  await young.run(`records ${declared} --declaration ./young-declaration.html ${HOME}`)
+  await old.run(`verify ./young-declaration.html ${GENESIS}`)
   await old.run(`backup ${HOME} --out ./backup`)
   return { declared, closed, running }
 }

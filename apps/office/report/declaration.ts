@@ -55,7 +55,7 @@ import type { DeclaredResult, Layout } from './declaration-layout.ts'
 import { LAYOUT_1 } from './layout-1/page.ts'
 import { LAYOUT_2 } from './layout-2/page.ts'
 
-/** The layouts in the order of their numbers, from 1. New declarations get the last one. */
+/** The layouts in the order of their numbers, from 1. */
 const LAYOUTS: readonly Layout[] = [LAYOUT_1, LAYOUT_2]
 
 const FILE = objectShape({
@@ -93,9 +93,15 @@ export async function declarationPage(
   const proof = await client.declarationProof(needed.map(({ draft }) => draft.uuid))
   const own = companionOf(first).timeZone
   const timeZone = own !== undefined && canShowTimesIn(own) ? own : machineTimeZone()
-  const shown = LAYOUTS.at(-1)!.hasLanguage(language) ? language : 'en'
-  const stated = { version: LAYOUTS.length, network: trust.networkId, id, language: shown, timeZone, proof }
+  const version = oldestLayoutFor(needed)
+  const shown = LAYOUTS[version - 1]!.hasLanguage(language) ? language : 'en'
+  const stated = { version, network: trust.networkId, id, language: shown, timeZone, proof }
   return fileOf({ psephos: 'declaration', ...stated }, trust).text
+}
+
+/** Returns the number of the first layout that shows all of these results. The most releases can verify it. */
+function oldestLayoutFor(records: readonly ElectionRecord[]): number {
+  return records.some((record) => applies('reconciliation', record)) ? 2 : 1
 }
 
 function isDeclared(record: ElectionRecord): boolean {
@@ -162,7 +168,7 @@ function fileOf(
   if (!layout.hasLanguage(language) || !canShowTimesIn(timeZone))
     throw malformed(`the language "${oneLine(language)}" or the time zone ${timeZone} is unknown here`)
   const { elections, genesis } = orFail(verifyDeclarationProof(proof, trust))
-  if (layout === LAYOUT_1 && elections.some(({ record }) => applies('reconciliation', record)))
+  if (version < oldestLayoutFor(elections.map(({ record }) => record)))
     throw malformed('layout 1 would hide the uncertain ballots of an election of protocol version 6')
   const results = resultsOf(id, elections, trust)
   if (results.length === 0) throw new OfficeError('bad-proof', `the file proves no declared result of ${id}`)

@@ -9,7 +9,7 @@ import { decodeTally } from '../../election/index.ts'
 import { checkDraftForm } from '../drafts/draft.ts'
 import { convictionOf } from '../governance/evidence.ts'
 import { genesisState, RELEASE } from '../kinds/release.ts'
-import { BOARD_DEPTH, CHUNK_ENTRIES, MAX_TOTAL_WEIGHT, ROLL_DEPTH } from '../limits.ts'
+import { BOARD_DEPTH, CHUNK_ENTRIES, MAX_TOTAL_WEIGHT, MAX_VALIDATORS, ROLL_DEPTH } from '../limits.ts'
 import { strikeIn } from '../paper/paper.ts'
 import { strikersCount } from '../paper/waiting-strikes.ts'
 import type { Release } from '../protocol-version.ts'
@@ -17,7 +17,7 @@ import { electionOf } from '../record/belenios-election.ts'
 import { ceremonyRoot, decodeCeremony } from '../record/ceremony-ssz.ts'
 import { currentCredential, madeChanges } from '../record/course.ts'
 import { decodeRecord, recordRoot } from '../record/record.ts'
-import { decodeAmendments, hasBeenValidator } from '../state/amendments.ts'
+import { decodeAmendments } from '../state/amendments.ts'
 import { type ElectionState, newElection, STRUCK_OFF, sealed } from '../state/election-state.ts'
 import { decodeConviction } from '../state/evidence-ssz.ts'
 import { NO_FURTHER_BALLOTS, withFurther } from '../state/further-ballots.ts'
@@ -127,15 +127,18 @@ function withInside(state: State, changes: Partial<State['inside']>): State {
   return { ...state, inside: { ...state.inside, ...changes } }
 }
 
-/** Loads the convictions without verifying the evidence again, because the state root covers them. */
+/**
+ * Loads the convictions without verifying the evidence again, because the state root covers them. A convicted
+ * key may be in no amendment, because a decision can drop an accepted admission [M6].
+ */
 function loadConvictions(state: State, convicted: ReadonlyMap<number, Uint8Array>): State {
+  if (convicted.size > MAX_VALIDATORS) damaged(`there are ${convicted.size} convictions`)
   let next = state
   for (let place = 0; place < convicted.size; place++) {
     const bytes = convicted.get(place) ?? damaged(`conviction ${place} is missing`)
     const conviction = sound(`conviction ${place}`, decodeConviction(bytes))
-    const { validator } = conviction
-    if (!hasBeenValidator(state, validator) || convictionOf(next, validator) !== undefined)
-      damaged(`conviction ${place} is of nobody, or of somebody who is convicted already`)
+    if (convictionOf(next, conviction.validator) !== undefined)
+      damaged(`conviction ${place} is of a key that is convicted already`)
     next = withConvicted(next, conviction)
   }
   return next

@@ -210,12 +210,15 @@ describe('a state loaded from its durable image', () => {
   it('is refused with a conviction of nobody, or with the same one twice', () => {
     const isConviction = ([key]: readonly [Uint8Array, Uint8Array]): boolean => key[0] === 0x76
     const [first, second] = entriesOf(chain).filter(isConviction)
-    for (const value of [first![1], Uint8Array.of(...keyOf('nobody'), ...first![1].slice(32))]) {
+    for (const [value, fault] of [
+      [first![1], /conviction 1 is of a key that is convicted already/],
+      [Uint8Array.of(...keyOf('nobody'), ...first![1].slice(32)), /the state root is/],
+    ] as const) {
       const entries = entriesOf(chain).map((entry) =>
         entry === second ? ([entry[0], value] as const) : entry,
       )
       const loaded = load(chain, entries)
-      assert.ok(!loaded.ok && /conviction 1 is of nobody, or of/.test(loaded.error.detail))
+      assert.ok(!loaded.ok && fault.test(loaded.error.detail))
     }
     const headless = load(chain, [first!])
     assert.ok(!headless.ok && /no head/.test(headless.error.detail))

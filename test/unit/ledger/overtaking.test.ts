@@ -9,6 +9,7 @@ import {
   type OfficeChange,
   restsUntil,
 } from '../../../core/ledger/index.ts'
+import { evidenceAgainst } from '../../support/ledger/evidence-builders.ts'
 import {
   aChange,
   aMotion,
@@ -70,6 +71,19 @@ describe('an urgent change of offices', () => {
       assert.deepEqual(holders(chain, 'validator', 4, 9000), [left, left])
       assert.notEqual(restsUntil(chain.state), undefined)
     })
+
+  it('drops the admission of a convicted key, which stays convicted after a restart', () => {
+    const chain = ofFour()
+    const admission = joining('validator', 5)
+    decide(chain, 9000, admission)
+    extend(chain, [anAcceptance(chain, 'validator 5', 1)])
+    extend(chain, [evidenceAgainst(chain.networkId, 'validator 5')])
+    decide(chain, 6, leaving('validator', 4))
+    for (const _ of [5, 6]) extend(chain, [])
+    restart(chain)
+    assert.deepEqual(holders(chain, 'validator', 9000), ['123'])
+    assertRefused(chain, motionFor(chain, 20, admission), 'measure-invalid', 'check', /convicted/)
+  })
 
   it('removes a key whose retirement was decided under version 5, and keeps the other decisions', () => {
     const chain = aChainOfVersion(5)

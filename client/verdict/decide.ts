@@ -71,10 +71,10 @@ interface Setting {
 export function decide(figures: Figures, source: 'network' | 'archive' = 'network'): Decision {
   const result = resultModel(figures, source)
   const { rules, paper } = figures
-  const quorum = rules?.quorum && quorumFigures(rules.quorum, figures, result)
+  const bounds = boundsOf(figures)
+  const quorum = rules?.quorum && quorumFigures(rules.quorum, figures, result, bounds)
   const gap = gapOf(figures, result, quorum)
   const obstacle = result.isTallied ? obstacleOf(gap, quorum) : NO_VERDICT
-  const bounds = boundsOf(figures)
   const isAccepted = bounds?.uncertainty.isAccepted
   const isQuorumUncertain = gap === undefined && quorum && bounds && canChangeQuorum(quorum, bounds)
   const questions = result.questions.map((question, i): DecidedQuestion => {
@@ -128,16 +128,21 @@ function hasUncountedVoters({ roll, rules, paper }: Figures): boolean {
   return dependsOnEligible(rules) && roll.voters + paper.offRoll > (rules.eligible?.people ?? 0)
 }
 
+/** Counts sealed ballots, too, because only their content is unknown. */
 function quorumFigures(
   { counts, needs }: Quorum,
   figures: Figures,
   { turnout, base }: ElectionResult,
+  bounds: Bounds | undefined,
 ): QuorumFigures {
   const eligible = counts === 'people' ? BigInt(turnout.eligible ?? 0) : eligibleWeight(figures)
   return {
     counts,
     needed: typeof needs === 'number' ? BigInt(needs) : neededFor(needs, eligible),
-    reached: counts === 'people' ? turnout.voters.sum : (base?.votes ?? 0n),
+    reached:
+      counts === 'people'
+        ? turnout.voters.sum + BigInt(bounds?.uncertainty.sealed ?? 0)
+        : (base?.votes ?? 0n) + (bounds?.sealedWeight ?? 0n),
   }
 }
 

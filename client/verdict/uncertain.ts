@@ -29,6 +29,8 @@ export interface Bounds extends Weights {
   readonly uncertainty: Uncertainty
   /** The number of electorates whose weights show that one voter is struck off in place of another. */
   readonly mixUps: number
+  /** The part of `tooFew` that is sealed. */
+  readonly sealedWeight: bigint
   /** The electorates that may have too many ballots. */
   readonly surpluses: readonly (Tally & Weights)[]
 }
@@ -44,6 +46,7 @@ export function boundsOf(whole: Figures): Bounds | undefined {
   const mixUps = parts.filter(({ figures }) => hasOtherWeight(figures)).length
   return {
     mixUps,
+    sealedWeight: sumOf(parts.map(({ sealedWeight }) => sealedWeight)),
     uncertainty: {
       surplus: add('surplus'),
       missing: add('missing'),
@@ -81,9 +84,9 @@ function paperWeights(figures: Figures): Weights {
 
 /** Whether the uncertain ballots can decide the quorum. People count by their strikes, weights by ballots. */
 export function canChangeQuorum({ counts, needed, reached }: QuorumFigures, bounds: Bounds): boolean {
-  const { surplus, missing, sealed } = bounds.uncertainty
-  const { mixUps, tooMany, tooFew } = bounds
+  const { surplus, missing } = bounds.uncertainty
+  const { mixUps, tooMany, tooFew, sealedWeight } = bounds
   const [fewer, more] =
-    counts === 'people' ? [missing + mixUps, surplus + sealed + mixUps] : [tooMany, tooFew]
+    counts === 'people' ? [missing + mixUps, surplus + mixUps] : [tooMany, tooFew - sealedWeight]
   return reached - BigInt(fewer) < needed && reached + BigInt(more) >= needed
 }

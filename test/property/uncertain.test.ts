@@ -182,28 +182,26 @@ describe('uncertain ballots among summed votes', () => {
         needs: perhaps(fc.integer({ min: 1, max: 12 })),
         boxes: fc.tuple(boxOf(kinds, 5, 3), boxOf(kinds, 7, 4)),
         surplus: fc.nat(2),
-        sealed: fc.nat(kinds.length > 5 ? 1 : 2),
+        missing: fc.nat(kinds.length > 5 ? 1 : 2),
       })
       let standing = 0
-      const property = fc.property(cases, ({ rule, needs, boxes: [first, second], surplus, sealed }) => {
+      const property = fc.property(cases, ({ rule, needs, boxes: [first, second], surplus, missing }) => {
         const quorum = needs && { quorum: { counts: 'weights', needs } }
         const rules = parseRules({ questions: [{ kind, ...present(rule) }], ...quorum }, [question])
-        fc.pre(rules.ok && surplus <= first.length && surplus + sealed > 0)
-        const verdictOf = (box: readonly Ballot[], more?: Partial<Figures>): Verdict => {
-          const [one, other] = [box, second].map((ballots) => ward(question, rules.value, ballots, zeros))
-          return decide(addFigures([other!, { ...one!, ...more }])!).questions[0]!.verdict
+        fc.pre(rules.ok && surplus <= first.length && surplus + missing > 0)
+        const differing = (by: number): Partial<Figures> => {
+          const paper = { surplus: Math.max(0, by), missing: Math.max(0, -by), weightDifference: BigInt(by) }
+          return by === 0 ? {} : { uncertain: { ...paper, sealed: 0, sealedWeight: 0n } }
         }
-        const uncertain = {
-          surplus,
-          missing: 0,
-          sealed,
-          sealedWeight: BigInt(sealed),
-          weightDifference: BigInt(surplus),
+        const verdictOf = (box: readonly Ballot[], tooMany = 0, tooFew = 0): Verdict => {
+          const one = { ...ward(question, rules.value, box, zeros), ...differing(tooMany) }
+          const other = { ...ward(question, rules.value, second, zeros), ...differing(-tooFew) }
+          return decide(addFigures([other, one])!).questions[0]!.verdict
         }
-        const stands = verdictOf(first, { uncertain }).kind !== 'withheld'
+        const stands = verdictOf(first, surplus, missing).kind !== 'withheld'
         if (!stands && !isExact) return
         const outcomes = new Set(
-          [...boxesNear(first, kinds, surplus, sealed)].map((box) => outcomeOf(verdictOf(box))),
+          [...boxesNear(first, kinds, surplus, missing)].map((box) => outcomeOf(verdictOf(box))),
         )
         assert.equal(stands, outcomes.size === 1, [...outcomes].join('\n'))
         standing += Number(stands)

@@ -46,13 +46,25 @@ describe('uncertain ballots', () => {
     for (const [doubt, fewest] of [
       [{ surplus: 2 }, 7],
       [{ missing: 2 }, 9],
-      [{ sealed: 2 }, 9],
       [{ weightDifference: 1n }, 8],
     ] as const)
       assert.deepEqual(
         [0, 1, 2, 3].map((more) => outcomeOf(ward(90n, doubt, fewest + more))),
         ['carried', 'uncertain', 'uncertain', 'no-quorum'],
       )
+  })
+
+  it('count towards a quorum if they are sealed, because their voters took part', () => {
+    const sealed = ward(90n, { sealed: 2, sealedWeight: 7n })
+    for (const [counts, reached] of [
+      ['people', 11],
+      ['weights', 127],
+    ] as const)
+      for (const figures of [{ ...sealed, isAccepted: true } as const, sealed]) {
+        const outcomeWith = (needs: number): string =>
+          outcomeOf({ ...figures, rules: { questions: [MOTION], quorum: { counts, needs } } })
+        assert.deepEqual([reached, reached + 1].map(outcomeWith), ['carried', 'no-quorum'])
+      }
   })
 
   it('do not cancel out between electorates', () => {

@@ -42,7 +42,7 @@ export function reconciliationView(figures: Reconciliation, words: ChangeWords):
     rows: [
       ...row('eligible', eligible),
       ...row('cast', cast),
-      ...row('counting', counting),
+      ...row('counting', counting - (figures.toBeSealed ?? 0)),
       ...row('leastBallots', leastBallots),
       ...(hasPaper ? paper : []),
     ],

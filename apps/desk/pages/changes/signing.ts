@@ -42,17 +42,18 @@ export async function changeSigningPage(
   )
   const next = linkTo(path === 'spares' ? path : 'changes', { election: election.uuid })
   const button = isRetraction ? t.retract : t.sign
+  const isOfVoting = act !== 'draft' && act !== 'void'
   const page: Signing<AnyPlan> = {
     ...signing,
     title: act === undefined ? button : t.acts[act],
     back: [next, path === 'spares' ? texts.spares.title : t.title],
     summary: [
-      about ?? (act !== 'draft' && [...new Set(names)].map((name) => lead(lineHtml(name)))),
+      about ?? (isOfVoting && [...new Set(names)].map((name) => lead(lineHtml(name)))),
       act && paragraph(t.effects[act === 'shorten' ? 'move' : act]),
       facts([
         first.request.reason !== '' && [t.reason, userText(first.request.reason)],
         live.length > 1 && [t.appliesTo, listed(records.map(({ draft }) => draft.name))],
-        act !== undefined && act !== 'draft' && [t.voted, listed(turnouts)],
+        act !== undefined && isOfVoting && [t.voted, listed(turnouts)],
       ]),
       act && records.length < live.length && paragraph(t.someParts),
       note,

@@ -70,7 +70,7 @@ export interface ResultTurnout {
   readonly mayHaveSpares?: true
   /** The base of the turnout: the voters on the roll, or the greater number that the rules state. */
   readonly eligible?: number
-  /** Voters who voted. A struck-off voter is counted only as having voted on paper. */
+  /** Voters who voted, also by a sealed ballot. A struck-off voter counts only as having voted on paper. */
   readonly voters: Amounts
   /** Ballots, including replaced ones, but not the electronic ballots of voters who are struck off. */
   readonly ballots: Amounts
@@ -140,18 +140,17 @@ export function turnoutOf(figures: Figures): ResultTurnout {
   const roll = mayHaveSpares ? undefined : figures.roll
   const stated = statedEligible(figures)?.people ?? 0
   const { struck = 0, leftOut = 0, totals } = paper ?? {}
-  const sealed = (figures.uncertainParts ?? [figures]).reduce(
-    (sum, one) => sum + (one.uncertain?.sealed ?? 0),
-    0,
-  )
+  const parts = (figures.uncertainParts ?? [figures]).flatMap(({ uncertain }) => uncertain ?? [])
+  const sealed = parts.reduce((sum, one) => sum + one.sealed, 0)
+  const sealedWeight = parts.reduce((sum, one) => sum + one.sealedWeight, 0n)
   const hasWeights = roll?.isWeighted === true && votedWeight !== undefined
   return {
     ...(roll && { roll: roll.voters, eligible: Math.max(roll.voters, stated) }),
     ...(mayHaveSpares && { mayHaveSpares }),
-    voters: amountsOf(voted, struck > 0 || totals !== undefined ? struck : undefined),
+    voters: amountsOf(voted + sealed, struck > 0 || totals !== undefined ? struck : undefined),
     ballots: amountsOf(ballots - leftOut, totals?.ballots),
     cast: ballots,
     replaced: ballots - leftOut - voted - sealed,
-    ...(hasWeights && { weights: { roll: roll.totalWeight, voted: votedWeight } }),
+    ...(hasWeights && { weights: { roll: roll.totalWeight, voted: votedWeight + sealedWeight } }),
   }
 }

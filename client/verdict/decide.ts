@@ -139,10 +139,7 @@ function quorumFigures(
   return {
     counts,
     needed: typeof needs === 'number' ? BigInt(needs) : neededFor(needs, eligible),
-    reached:
-      counts === 'people'
-        ? turnout.voters.sum + BigInt(bounds?.uncertainty.sealed ?? 0)
-        : (base?.votes ?? 0n) + (bounds?.sealedWeight ?? 0n),
+    reached: counts === 'people' ? turnout.voters.sum : (base?.votes ?? 0n) + (bounds?.sealedWeight ?? 0n),
   }
 }
 

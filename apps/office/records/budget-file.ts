@@ -13,7 +13,7 @@ export function isBudget(one: DecidedQuestion): one is DecidedBudget {
 /** Returns the text of the file. `budget` is one of the questions of `figures`. */
 export function budgetFile(budget: DecidedBudget, figures: Figures): string {
   const { question, rule, verdict } = budget
-  const { voters, ballots, weights } = turnoutOf(figures)
+  const { ballots, weights } = turnoutOf(figures)
   return electionPabulib({
     title: `${figures.name}: ${question.question}`,
     election: figures.uuid,
@@ -21,7 +21,7 @@ export function budgetFile(budget: DecidedBudget, figures: Figures): string {
     rule,
     withdrawn: budget.withdrawn.map(({ answer }) => answer),
     votes: answerRows(budget).map(({ sum }) => sum),
-    ballots: Number(voters.electronic + (ballots.paper ?? 0n)),
+    ballots: figures.voted + Number(ballots.paper ?? 0n),
     isWeighted: weights !== undefined,
     ...(verdict.kind === 'budget' && { verdict }),
   })

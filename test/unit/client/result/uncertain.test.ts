@@ -72,7 +72,8 @@ describe('uncertain ballots', () => {
   })
 
   it('do not count as replaced if they are sealed', () => {
-    assert.equal(turnoutOf(addFigures([ward(9n), ward(9n, { sealed: 1 })])!).replaced, 0)
+    const { voters, replaced } = turnoutOf(addFigures([ward(9n), ward(9n, { sealed: 1 })])!)
+    assert.deepEqual([voters.electronic, replaced], [11n, 0])
   })
 
   it('of a voided electorate are not added to a repeated one', () => {

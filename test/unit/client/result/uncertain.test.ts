@@ -71,7 +71,7 @@ describe('uncertain ballots', () => {
     assert.equal(outcomeOf(ward(12n, { surplus: 1 }), ward(10n, { missing: 1 })), 'uncertain')
   })
 
-  it('do not count as replaced if they are sealed', () => {
+  it('count in the turnout, and not as replaced, if they are sealed', () => {
     const { voters, replaced } = turnoutOf(addFigures([ward(9n), ward(9n, { sealed: 1 })])!)
     assert.deepEqual([voters.electronic, replaced], [11n, 0])
   })

@@ -52,6 +52,7 @@ import { readFileLimit, socketShares } from './open-files.ts'
 import { movedValidators, validatorsForGossip } from './peers/validator-peer.ts'
 import { portableFiles } from './portable-files.ts'
 import { systemRandom } from './random.ts'
+import { findRunning } from './repair/others.ts'
 import { HomeGuards } from './repair/restored-home.ts'
 import { fileScratch } from './scratch.ts'
 import { startThread } from './thread.ts'
@@ -305,6 +306,7 @@ async function openPorts(
     const machine = await watchMachine(home.directory, clock, isResting)
     const decryptions = openDecryptions(home.directory, files)
     const system = {
+      findRunning: (own: readonly string[]) => findRunning(home.networkId, own),
       clock,
       random: systemRandom,
       decryptions,

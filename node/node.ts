@@ -82,6 +82,8 @@ export interface NodePorts {
   readonly guards?: HomeGuards
   /** Returns the peers of the settings, which are the live copies of a network's only validator. */
   readonly peers?: () => readonly string[]
+  /** Returns one of these addresses at which a node answers. Without it, the node looks for no twin there. */
+  readonly findRunning?: (addresses: readonly string[]) => Promise<string | undefined>
   readonly random: Random
   readonly logger: Logger
   /** The record of what the trustee has decrypted. Default: kept in memory only. */
@@ -231,6 +233,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
   const recovery: StartGate = new StartGate(network, {
     ...common,
     guards: ports.guards,
+    findRunning: ports.findRunning,
     decryptions: trustee && decryptions,
     copies,
     agreement,
@@ -263,6 +266,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
     sync,
     rest,
     agreement,
+    copies,
     recovery,
     trustee,
     sealer,

@@ -31,6 +31,7 @@ import type { CommonParts } from '../chain/chain.ts'
 import { type Diagnostics, reportForPeers } from '../diagnostics.ts'
 import type { Pool } from '../pool/pool.ts'
 import { Submissions } from '../pool/submissions.ts'
+import type { LiveCopies } from '../repair/live-copies.ts'
 import { mayTellHeight } from '../repair/recovery.ts'
 import type { Sync } from '../sync/sync.ts'
 import type { EnvelopeAnswers } from '../trustee/envelopes.ts'
@@ -52,6 +53,7 @@ export interface ResponderDependencies extends Omit<CommonParts, 'logger' | 'onF
   readonly lastSigned: LastSigned
   readonly validatorSets: ValidatorSets
   readonly sync: Pick<Sync, 'isCaughtUp' | 'nodes'>
+  readonly copies: Pick<LiveCopies, 'noteMissing'>
   readonly envelopes: EnvelopeAnswers
   readonly diagnostics: () => Diagnostics
 }
@@ -80,8 +82,9 @@ export function answerRequests(dependencies: ResponderDependencies): void {
 /** Serves blocks and transactions, and accepts submitted transactions. */
 function serveChain(dependencies: ResponderDependencies): void {
   const { transport, store, ballots, agreement } = dependencies
-  transport.handle('blocks', async function* (_from, request) {
+  transport.handle('blocks', async function* (peer, request) {
     const { from, count } = accepted(decodeBlocksRequest(request))
+    dependencies.copies.noteMissing(peer, from)
     let left = MAX_BLOCKS_ANSWER_BYTES
     for (let height = from; height < from + count; height++) {
       const stored = await store.block(height)

@@ -13,12 +13,20 @@ export interface CopyWait {
   readonly run: string
   /** The addresses of the copies that have not confirmed the chain. */
   readonly copies: readonly string[]
+  /** The addresses of the copies that were behind this disk, although they may have caught up since. */
+  readonly lagged?: readonly string[] | undefined
   /** The height and time of the node's last block. */
   readonly height: number
   readonly time: number
 }
 
-const WAIT = z.object({ run: z.string(), copies: z.array(z.string()), height: z.number(), time: z.number() })
+const WAIT = z.object({
+  run: z.string(),
+  copies: z.array(z.string()),
+  lagged: z.array(z.string()).optional(),
+  height: z.number(),
+  time: z.number(),
+})
 
 export class Consent {
   /** The command with which the operator consents. */

@@ -4,8 +4,12 @@
 export const MAX_REPORTED_FAULTS = 50
 /** How long the commands wait for the other nodes, which they ask all at once. */
 export const ASK_OTHERS_MS = 20_000
+/** How long a start waits for a twin's answer. Only a firewall that drops packets makes it wait so long. */
+export const FIND_TWIN_MS = 5000
 /** How long a validator waits for a live copy before it turns to the operator. */
 export const COPY_PATIENCE_MS = 10_000
+/** Maximum number of blocks that a running copy misses because its validator stops. */
+export const MAX_COPY_LAG = 2
 /** Maximum number of decryptions whose wait for a live copy is remembered. A forgotten one waits anew. */
 export const MAX_AWAITED_DECRYPTIONS = 4096
 /** Maximum size of a file that marks a home. The largest one lists the peers of the settings. */

@@ -6,6 +6,7 @@
  * Remaining risks (docs/security/risks.md):
  * - A copy's status is not signed. A dishonest copy can hide blocks, claim blocks that it lacks, or delay
  *   each start until the operator removes it from the settings.
+ * - A copy that was rolled back together with the validator confirms the old disk.
  * - A node that has once been a validator never counts as a copy. It needs a new home for that.
  */
 import { equalBytes, RecentMap, unwrap } from '../../core/base/index.ts'
@@ -19,7 +20,7 @@ import type { Clock } from '../clock.ts'
 import { isPeerOf } from '../peers/validator-peer.ts'
 import type { PeerHead } from '../sync/sync.ts'
 import type { Copied } from '../trustee/board.ts'
-import { COPY_PATIENCE_MS, MAX_AWAITED_DECRYPTIONS } from './limits.ts'
+import { COPY_PATIENCE_MS, MAX_AWAITED_DECRYPTIONS, MAX_COPY_LAG } from './limits.ts'
 
 export interface LiveCopy {
   readonly address: string
@@ -39,6 +40,7 @@ interface Known {
   claim?: PeerHead | undefined
   height?: number | undefined
   hasOtherChain?: boolean
+  hasLagged?: boolean
 }
 
 interface Dependencies {
@@ -72,6 +74,7 @@ export function copiesAmong(
 export class LiveCopies {
   readonly #sets: ValidatorSets
   readonly #dependencies: Dependencies
+  readonly #startHeight: number
   readonly #known = new Map<PeerName, Known>()
   /** The chain's height and the time at which the trustee first wanted to decrypt each piece of data. */
   readonly #awaited = new RecentMap<{ readonly height: number; readonly at: number }>(MAX_AWAITED_DECRYPTIONS)
@@ -79,6 +82,7 @@ export class LiveCopies {
   constructor(sets: ValidatorSets, dependencies: Dependencies) {
     this.#sets = sets
     this.#dependencies = dependencies
+    this.#startHeight = dependencies.chain.height()
   }
 
   /** Whether this node is the only validator of the next block. */
@@ -108,6 +112,18 @@ export class LiveCopies {
     const known = this.#known.get(peer)!
     known.heardAt = this.#dependencies.clock.monotonic()
     known.claim = head
+    this.noteMissing(peer, head.height + 1)
+  }
+
+  /** Records that a peer lacks a block. A copy may fetch its missing blocks before it tells its status. */
+  noteMissing(peer: PeerName, height: number): void {
+    if (height + MAX_COPY_LAG <= this.#startHeight && this.list().some((copy) => copy.peer === peer))
+      this.#known.get(peer)!.hasLagged = true
+  }
+
+  /** Whether a copy was behind the disk with which this node started. It cannot know what came later. */
+  hasLagged(peer: PeerName): boolean {
+    return this.#known.get(peer)?.hasLagged === true
   }
 
   /** Compares the copies' heads with this node's blocks. Returns whether a copy has made progress. */

@@ -17,7 +17,7 @@ import { toHex, unwrap } from '../../core/base/index.ts'
 import { amendedAt, blockId, decodeHeaderOf } from '../../core/ledger/index.ts'
 import { peerAt } from '../../network/multiaddrs.ts'
 import type { ChainStore } from '../../storage/index.ts'
-import { ASK_OTHERS_MS } from './limits.ts'
+import { ASK_OTHERS_MS, FIND_TWIN_MS } from './limits.ts'
 
 /** A node that has shown a certified head. `validators` has the names of those of the next block. */
 export interface Answered {
@@ -43,6 +43,22 @@ export async function askOthers(
   const all = await Promise.all([...new Set(addresses)].map((address) => ask(trust, address, store)))
   const heard = new Set(all.filter(({ is }) => is !== 'silent').map(({ address }) => peerAt(address)))
   return all.filter(({ is, address }) => is !== 'silent' || !heard.has(peerAt(address)))
+}
+
+/** Returns one of these addresses at which a node with that address's peer id answers. */
+export async function findRunning(
+  networkId: Uint8Array,
+  addresses: readonly string[],
+): Promise<string | undefined> {
+  const transport = await createClientTransport(networkId)
+  try {
+    await transport.start()
+    const signal = AbortSignal.timeout(FIND_TWIN_MS)
+    const dials = addresses.map((address) => transport.dial(address, signal).then(() => address))
+    return await Promise.any(dials).catch(() => undefined)
+  } finally {
+    await transport.stop()
+  }
 }
 
 async function ask(trust: Trust, address: string, store: ChainStore | undefined): Promise<Other> {

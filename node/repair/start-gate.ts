@@ -9,18 +9,22 @@
  * 2. One of several validators waits until a peer has told it its last statement, and until it has that
  *    peer's blocks. After a recovery's silent height it asks again, because a twin would have voted there.
  * 3. The only validator waits until it has the blocks of all its live copies, or the operator consents. If it
- *    goes on without a copy's answer, its trustee counts as restored.
+ *    goes on without a copy's answer, its trustee counts as restored. The same holds if all copies were
+ *    behind its disk, and a restored home then needs consent.
  * 4. A validator that every block needs cannot skip a height to listen for a twin. So it ends a recovery only
  *    after the chain has stood still for a while.
+ * 5. Rule 4 misses a resting twin. Twins also share a peer id, so a live copy may get the blocks of neither.
+ *    So the only validator with a copy dials its own published addresses before it listens there.
  *
  * Remaining risks (docs/security/risks.md):
  * - A machine that resumes with its memory does not start. It stops at the first later signature that it
  *   hears, but the only validator may have signed other blocks by then.
- * - A resting twin makes no blocks, so rule 4 misses it. That twin stops when it sees this node's block.
+ * - Rule 5 misses a twin that cannot be dialled, as behind a sentry. Both may then sign a chain each.
  */
 import { listText, Turns, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
 import type { PeerName } from '../../network/index.ts'
+import { peerAt, usableAddresses } from '../../network/multiaddrs.ts'
 import { compareSlots, type SigningSlot } from '../../storage/index.ts'
 import type { Agreement } from '../agreement/agreement.ts'
 import { slotOf } from '../agreement/consensus-message.ts'
@@ -41,6 +45,7 @@ interface Dependencies extends CommonParts {
   /** Undefined if the node has no trustee. */
   readonly decryptions: Decryptions | undefined
   readonly copies: LiveCopies
+  readonly findRunning: ((addresses: readonly string[]) => Promise<string | undefined>) | undefined
   readonly agreement: Pick<Agreement, 'askForOwnVote' | 'hearOwnVote' | 'ownVote' | 'locked' | 'unlocked'>
   readonly random: Random
   /** Called when the node may begin to sign and decrypt, or must pause. */
@@ -77,10 +82,21 @@ export class StartGate {
     this.#dependencies = dependencies
   }
 
+  /** Call it before the transport starts. Rejects with `key-in-use`. */
   async start(): Promise<void> {
     const { guards } = this.#dependencies
     this.#wait = await guards?.consent.loadWait()
+    if (guards !== undefined && this.copies().length > 0) await this.#refuseTwin(guards)
     if (guards?.isLocked) this.#recover(guards)
+  }
+
+  async #refuseTwin(guards: HomeGuards): Promise<void> {
+    const { findRunning, transport } = this.#dependencies
+    const published = usableAddresses(this.#options.validatorSets.genesis().validators[0]!.addresses)
+    const twin = await findRunning?.(published.filter((address) => peerAt(address) === transport.self))
+    if (twin === undefined) return
+    await guards.markKeyInUse()
+    throw keyInUse(`another process answers as this validator at ${twin}`)
   }
 
   async stop(): Promise<void> {
@@ -122,8 +138,11 @@ export class StartGate {
         'no vote until the live copy has confirmed that this disk is not an old one: ' +
         `${listText(texts)}. Start the copy. Only if it is lost`
       )
-    if (this.#unconfirmed().length > 0 || this.#recovery?.lacksOwnBlock !== true) return undefined
-    return 'this validator has signed blocks that its live copy lacks. Only if no other node has them'
+    if (this.#unconfirmed().length > 0 || this.#recovery === undefined) return undefined
+    const { lacksOwnBlock } = this.#recovery
+    if (!lacksOwnBlock && !this.#haveAllLagged) return undefined
+    const has = lacksOwnBlock ? 'has' : 'may have'
+    return `this validator ${has} signed blocks that its live copy lacks. Only if no other node has them`
   }
 
   /** Takes the word of `Sync` on whether the node has all blocks that it knows of. */
@@ -202,6 +221,17 @@ export class StartGate {
     return this.copies().filter(({ height, isAhead }) => height === undefined || isAhead)
   }
 
+  #lagged(): readonly string[] {
+    const { copies } = this.#dependencies
+    return this.copies()
+      .filter(({ peer, address }) => copies.hasLagged(peer) || this.#wait?.lagged?.includes(address))
+      .map(({ address }) => address)
+  }
+
+  get #haveAllLagged(): boolean {
+    return this.copies().length > 0 && this.#lagged().length === this.copies().length
+  }
+
   async #awaitCopies(guards: HomeGuards): Promise<void> {
     const wait = await this.#showWait(guards)
     const hasConsent = wait !== undefined && (await guards.consent.isGiven(wait))
@@ -210,7 +240,11 @@ export class StartGate {
     const isAwaited = ({ isAhead, silentMs }: LiveCopy): boolean =>
       !hasConsent || (isAhead && silentMs < COPY_PATIENCE_MS)
     if (!this.#isCaughtUp || this.#isMarking || this.#unconfirmed().some(isAwaited)) return
-    if (this.copies().length > 0) await this.#recovery?.openAlone(hasConsent)
+    if (this.#haveAllLagged && !hasConsent) {
+      if (guards.isLocked) return
+      this.#dependencies.logger.warn('the live copy was behind this disk: the trustee counts as restored')
+      await this.#markTrustee()
+    } else if (this.copies().length > 0) await this.#recovery?.openAlone(hasConsent)
     if (guards.isLocked) return
     if (hasConsent) this.#dependencies.logger.warn('the operator lets this validator go on without its copy')
     this.#isCleared = true
@@ -228,7 +262,7 @@ export class StartGate {
     this.#run ??= toHex(random(16))
     const { height, time } = chain.state().head
     const copies = this.#unconfirmed().map(({ address }) => address)
-    const wait = { run: this.#run, copies, height, time }
+    const wait = { run: this.#run, copies, lagged: this.#lagged(), height, time }
     if (JSON.stringify(wait) !== JSON.stringify(this.#wait)) await consent.saveWait(wait)
     this.#wait = wait
     if (this.awaitsConsent && !this.#hasWarned) {

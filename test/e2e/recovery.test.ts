@@ -187,9 +187,13 @@ describe('an operator who has lost a machine', () => {
             const peer = readFileSync(join(copy, 'peer-id'), 'utf8').trim()
             edit(home, /^peers: \[\]/m, `peers: [${listen}/p2p/${peer}]`)
             cpSync(home, snapshot, { recursive: true })
-            await during(`start --home ${home}`, async () =>
-              untilHeight(copy, (await statusOf(home)).height + 3),
-            )
+            await during(`start --home ${home}`, async () => {
+              await untilHeight(copy, (await statusOf(home)).height + 3)
+              // A clone finds the running original before it opens any port.
+              const clone = join(directory, 'clone')
+              cpSync(snapshot, clone, { recursive: true })
+              assert.equal((await run(`start --home ${clone}`)).error?.code, 'key-in-use')
+            })
             rmSync(home, { recursive: true })
             cpSync(snapshot, home, { recursive: true })
             assert.match((await ask(`repair --home ${home}`)).advice, /has blocks up to.*from its live copy/s)

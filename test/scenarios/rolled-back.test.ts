@@ -1,7 +1,9 @@
 /** Machines that start with an old disk, beside a twin, or behind a sentry. */
 import { strict as assert } from 'node:assert'
+import { dataPaths } from '../../node/home/home.ts'
 import { openDecryptions } from '../../node/home/trustee-decryptions.ts'
 import { Consent } from '../../node/repair/consent.ts'
+import { markRestored } from '../../node/repair/restored-home.ts'
 import { createDice } from '../simulator/dice.ts'
 import { withRemembered } from '../simulator/elections/world/remembered.ts'
 import { PROFILES, runRollback } from '../simulator/rollbacks/run.ts'
@@ -93,6 +95,39 @@ describe('T22 the only validator, whose live copy is off', () => {
       assert.deepEqual(await reasonsOf(validator), ['no-copy'])
       copy.start()
       await world.until(() => validator.election?.phase === 'tallied')
+    }),
+  )
+
+  it(
+    'asks before it decrypts, if the copy comes back without its blocks',
+    inWorld(1, async (world, validator, copy) => {
+      copy.kill()
+      await world.run(7000)
+      validator.start()
+      await world.run(500)
+      copy.writes = []
+      copy.start()
+      await world.run(8000)
+      assert.deepEqual(await reasonsOf(validator), ['restored'])
+    }),
+  )
+
+  it(
+    'needs consent after a restore if the copy is older than the backup, also once the copy has caught up',
+    inWorld(1, async (world, validator, copy) => {
+      copy.kill()
+      await world.run(4000)
+      await markRestored(dataPaths(HOME), 'Restored.', validator.files)
+      const { height } = validator
+      for (let starts = 0; starts < 2; starts++) {
+        for (const machine of [validator, copy]) machine.start()
+        await world.run(15_000)
+        assert.deepEqual([validator.height, copy.height], [height, height])
+        assert.match(waitingOf(validator), /may have signed.*--without-copy$/)
+      }
+      const consent = new Consent(HOME, validator.files)
+      await consent.give((await consent.loadWait())!)
+      await world.until(() => copy.height > height)
     }),
   )
 

@@ -222,7 +222,9 @@ function faultOfVoterChange(record: ElectionRecord, change: VoterChange, time: n
   const most = maxRemovals(record)
   if (course.provisionsOf(record).spares === undefined && ('spare' in change || most === 0))
     return 'the draft allows no spare codes, so its voters cannot change'
-  if ('spare' in change && applies('removals', record) && time >= course.closingOf(record))
+  // A client's clock can be behind the block that closed the election.
+  const hasClosed = statusOf(record) === 'closed' || time >= course.closingOf(record)
+  if ('spare' in change && applies('removals', record) && hasClosed)
     return 'the voting has ended, so a new code could not vote'
   if (record.roll === undefined) return 'no roll is accepted yet; change the list of voters instead'
   if ('credential' in change && course.revocationOf(record, change.credential) !== undefined)

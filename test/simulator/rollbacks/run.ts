@@ -4,14 +4,14 @@
  */
 import { decodeCertificate } from '../../../consensus/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
-import { choiceElectionOf, statusOf } from '../../../core/ledger/index.ts'
+import { choiceElectionOf, releaseFigures, statusOf } from '../../../core/ledger/index.ts'
 import { dataPaths } from '../../../node/home/home.ts'
 import { openDecryptions } from '../../../node/home/trustee-decryptions.ts'
 import { NodeError } from '../../../node/index.ts'
 import { Consent } from '../../../node/repair/consent.ts'
 import { markRestored } from '../../../node/repair/restored-home.ts'
 import { storedHeight } from '../../../storage/index.ts'
-import { aBallot, cast } from '../../support/ledger/ledger-builders.ts'
+import { aBallot, anAct, cast } from '../../support/ledger/ledger-builders.ts'
 import { createDice } from '../dice.ts'
 import { remembering, withRemembered } from '../elections/world/remembered.ts'
 import type { Judged } from '../workers.ts'
@@ -133,12 +133,22 @@ async function comeBack(scene: Scene): Promise<void> {
     if (stopped !== undefined) return checkers.convict('return', `another node stops: ${stopped.failure}`)
     if (victim.failure !== undefined && !(await repair(scene))) break
     await followAdvice(scene)
+    release(scene)
     hasReturned ||= victim.height > highest + 1 && takesPart(scene)
     if (hasReturned && isSettled(scene)) return
   }
   const why =
     victim.failure ?? victim.node?.diagnostics().waiting ?? `the election is ${victim.election?.phase}`
   checkers.convict('return', `at height ${victim.height}: ${why}`)
+}
+
+/** Lets the registrars release a count that the ledger holds after an outage. */
+function release({ world: { networkId }, victim }: Scene): void {
+  const { election, node } = victim
+  if (election === undefined || statusOf(election) !== 'closed') return
+  const act = { kind: 'release', figures: releaseFigures(election) } as const
+  for (const name of ['registrar 1', 'registrar 2'])
+    victim.submit(anAct({ networkId, state: node!.chain.state() }, election.draft.uuid, name, act))
 }
 
 /** Whether the victim has signed the last block, or is no validator. */
@@ -148,12 +158,9 @@ function takesPart({ world, victim }: Scene): boolean {
   return seat >= world.genesis.validators.length || signatures.some(({ validator }) => validator === seat)
 }
 
-/** Whether the election has its result, waits for its registrars, or was given up by the operator. */
+/** Whether the election has its result, or was given up by the operator. */
 function isSettled({ victim: { election }, notes }: Scene): boolean {
-  // After an outage over the closing, the ledger gives the registrars time to extend the voting.
-  if (election !== undefined && statusOf(election) === 'closed') notes.add('count held')
-  if (election?.phase === 'tallied' || notes.has('count held') || notes.has('refused a second result'))
-    return true
+  if (election?.phase === 'tallied' || notes.has('refused a second result')) return true
   return notes.has('repair --without-copy') && election?.electionHash === undefined
 }
 

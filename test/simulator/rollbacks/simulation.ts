@@ -18,10 +18,13 @@ const BUGS: readonly PlantedBug[] = [
   },
   {
     name: 'decryption-without-copy',
-    rule: 'its trustee decrypts only a tally that the live copy has',
-    edits: [{ file: 'node/repair/live-copies.ts', find: 'height >= awaited.height', replace: 'true' }],
+    rule: 'its trustee decrypts only a tally that the live copy has, and asks after a consent',
+    edits: [
+      { file: 'node/repair/live-copies.ts', find: 'height >= awaited.height', replace: 'true' },
+      { file: GATE, find: 'if (hasConsent) await this.#markTrustee()', replace: '' },
+    ],
     convictedBy: ['one-tally'],
-    profile: 'copy-behind',
+    profile: 'copy-lost',
     seeds: FIRST,
   },
   {

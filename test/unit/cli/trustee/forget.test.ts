@@ -234,7 +234,9 @@ describe('psephos trustee forget', () => {
       const { on, at } = scene
       await startWithMonthKeys(scene, ['A'])
       const { uuid, questions } = anExchangeDraft(0)
-      await countOn(on, await openOn(on, { ...ALONE, uuid, questions }))
+      // An exchange fails after a standstill, so this one is too short for that.
+      const opensAt = on.clock.now() + 90_000
+      await countOn(on, await openOn(on, { ...ALONE, uuid, questions, opensAt, closesAt: opensAt + 10_000 }))
       assert.equal(statusOf(recordOn(on, uuid)), 'tallied')
       await reachMonth(on, '2025-02')
       await refuses(scene, '2025-02', new RegExp(`key-needed: .*not drafted yet.*--give-up ${ENROLLED.uuid}`))

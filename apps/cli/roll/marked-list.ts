@@ -69,7 +69,6 @@ async function askForRows(
     )
       return {
         only: { column: chosen[0]!.column + 1, values: chosen.map(({ value }) => value) },
-        allRows: true,
       }
     progress('Type choices of one column, such as #1, or type all.')
   }

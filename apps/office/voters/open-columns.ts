@@ -9,7 +9,7 @@ import type { Row } from '../reading/table.ts'
 import type { Layout } from './layout.ts'
 import { freeColumns } from './proposal/columns.ts'
 import { columnsText, type MappingDoubt } from './proposal/doubt.ts'
-import { areMarks } from './proposal/marks.ts'
+import { areMarks, isTick } from './proposal/marks.ts'
 import { groupsIn } from './selection.ts'
 import { type ValueGroup, valueKey, valuesMessage } from './values.ts'
 
@@ -20,18 +20,27 @@ export interface ValueColumn {
   readonly isMark: boolean
 }
 
-/** Returns the selecting column, and the columns without a role that could select. Marks come first. */
+/** Whether a value is a tick that no address has, unlike a number or the code of a state. */
+function isPlainTick({ value }: ValueGroup): boolean {
+  return isTick(value) && !['1', 'ok', 'si'].includes(valueKey(value))
+}
+
+/** Returns the selecting column, and the other columns that could select. Marks come first. */
 export function valueColumns(
   layout: Layout,
   rows: readonly Row[] = layout.selection?.among ?? layout.rows,
 ): readonly ValueColumn[] {
   // A desk's file has only paper voters, and its other columns are for psephos.
   if (['about', 'credential'].every((heading) => layout.headings.includes(heading))) return []
-  return freeColumns(layout, layout.roles)
+  const free = freeColumns(layout, layout.roles)
+  const { name = [], weight = [], papers = [] } = layout.roles
+  return freeColumns(layout, { name, weight, papers })
     .flatMap((column) => {
       const groups = groupsIn(rows, column, OFFERED_VALUES_MAX)
       if (groups.length > OFFERED_VALUES_MAX) return []
       const isMark = areMarks(groups)
+      // A heading such as "State" or "Mail" gives a column a role, even if it has marks.
+      if (!free.includes(column) && !(isMark && groups.some(isPlainTick))) return []
       const areFew = groups.length > 1 && groups.length <= FEW_VALUES_MAX && groups.length < rows.length
       return isMark || areFew || column === layout.selection?.column ? [{ column, groups, isMark }] : []
     })

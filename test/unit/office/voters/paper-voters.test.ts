@@ -214,6 +214,9 @@ describe('a marked list of a polling station', () => {
         /Column B "Voted".*--all-rows.*--only .?B=/,
         marks,
       )
+    for (const heading of ['State', 'Mail'])
+      await assert.rejects(owners(`Name,${heading}\nAda,yes\nBen,no`), /--all-rows/)
+    assert.equal(await owners('Name,State,Country\nAda,OK,NO\nBen,,NO'), 'Ada,Ben')
     const mapping = { columns: { name: ['Name'] } }
     await assert.rejects(owners(marked('yes', 'no'), { mapping }), /--all-rows/)
   })
@@ -242,6 +245,9 @@ describe('a marked list of a polling station', () => {
     const [list, only] = ['Name,Station,Voted\nAda,N,x\nBen,N,\nJina,S,x', { column: 'B', values: ['N'] }]
     await assert.rejects(owners(list, { only }), /Column C "Voted"/)
     assert.equal(await owners(list, { only, allRows: true }), 'Ada,Ben')
+    const warnings: string[] = []
+    await owners(list, {}, { ask: async () => 'N', warn: (line: string) => warnings.push(line) })
+    assert.match(warnings.join(), /Column C "Voted"/)
   })
 
   it('asks at a terminal until the answer is clear', async () => {

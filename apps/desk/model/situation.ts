@@ -27,6 +27,7 @@ import { ElectionFolder, type Journal } from '../store/election.ts'
 import { countedIn, exchangesWithVoters } from '../store/enrolment.ts'
 import { heldOffices, isRemoved } from '../store/keys.ts'
 import { mailsSent } from '../store/mail.ts'
+import type { KnownVoter } from '../store/paper.ts'
 import { rollHash } from '../store/roll-hash.ts'
 import type { Desk } from './desk.ts'
 import { draftProblems } from './draft.ts'
@@ -35,6 +36,7 @@ import { readFollowUps } from './follow-ups.ts'
 import { publishedPoll, sentGroups } from './groups.ts'
 import { ownRecord, type Published, recordsOf, resolveElection, singleMember } from './members.ts'
 import { paperStatus } from './paper/status.ts'
+import { takenBackTicks } from './paper/unstrike.ts'
 import { type DeskFiles, familyIn, type Situation } from './tasks/task.ts'
 import { keptRegister } from './voters/kept-register.ts'
 import { settledFiles } from './voters/settled.ts'
@@ -49,6 +51,8 @@ export interface DeskElection extends Published {
   /** The election's name; empty if the draft has none yet. */
   readonly name: string
   readonly timeZone: string
+  /** The signed ticks that `paper.json` still has, although their strikes were taken back. */
+  readonly takenBack?: readonly KnownVoter[]
 }
 
 /** Reads an election. Returns undefined if neither the desk nor the network has it. See {@link settledFiles}. */
@@ -133,7 +137,15 @@ export async function loadElection(
   }
   const poll = (draft.electorates ?? draft.paperHeads) && (await publishedPoll(folder, network!))
   const name = papers?.series.name ?? slowest?.record.draft.name ?? draft.name
-  return { ...published, uuid, journal, situation, timeZone, poll, name }
+  const election = { ...published, uuid, journal, situation, timeZone, poll, name }
+  const takenBack = await takenBackTicks(desk, election, settles)
+  if (takenBack.length === 0) return election
+  const paper = await paperStatus(desk, uuid, recordsOf(published), slowest?.time, takenBack)
+  return {
+    ...election,
+    ...(!settles && { takenBack }),
+    situation: { ...situation, files: { ...files, paper } },
+  }
 }
 
 function isTaken(election: CertifiedElection | undefined, { publisher }: Journal): boolean {

@@ -45,6 +45,8 @@ const PAPER_FILE = z.looseObject({
   copies: z.array(z.string()).optional(),
   /** For each copy in which earlier paper ballots count, the number of voters that its original has named. */
   carried: z.record(z.string(), z.number()).optional(),
+  /** The ids of the acts that took strikes back, once `sent` has been compared with them. */
+  unstrikes: z.array(z.string()).optional(),
   /** The network's counters of strikes when the clerk said that the undecided ones are mistakes. */
   dismissed: z.string().optional(),
 })

@@ -5,7 +5,13 @@
 
 import { type Act, type Client, madeStrikes } from '../../../client/index.ts'
 import { fromHex, toHex } from '../../../core/base/index.ts'
-import { currentCredential, firstCredential, ticketsNamedBy } from '../../../core/ledger/index.ts'
+import {
+  currentCredential,
+  type ElectionRecord,
+  firstCredential,
+  type MadeUnstrike,
+  ticketsNamedBy,
+} from '../../../core/ledger/index.ts'
 import { interrupted, OfficeError } from '../error.ts'
 import type { Reporter } from '../reporter.ts'
 import type { PaperVoter } from './paper-voters.ts'
@@ -38,6 +44,22 @@ export async function struckKeys(client: Client, uuid: string): Promise<StruckKe
     named.set(act, ticketsNamedBy(strike, uuid)?.map(toHex))
   }
   return { ...struck, tickets: madeStrikes(history.read.record, history, (act) => named.get(act)) }
+}
+
+/** Returns the credentials and tickets whose strikes these acts of an election have taken back. */
+export async function takenBackKeys(
+  client: Client,
+  record: ElectionRecord,
+  made: readonly MadeUnstrike[] = record.unstrikes ?? [],
+): Promise<StruckKeys> {
+  const ids = new Set<unknown>(made.map(({ id }) => toHex(id)))
+  const acts = ids.size === 0 ? [] : (await client.records(record.draft.uuid)).acts
+  const keysIn = (field: 'voters' | 'tickets'): readonly string[] =>
+    acts.flatMap(({ request }) =>
+      request && ids.has(request.id) ? ((request[field] ?? []) as string[]) : [],
+    )
+  const credentials = keysIn('voters').flatMap((key) => [key, toHex(firstCredential(record, fromHex(key)!))])
+  return { credentials: new Set(credentials), tickets: new Set(keysIn('tickets')) }
 }
 
 /**

@@ -1,11 +1,11 @@
 /** Compares a corrected copy with its original and with the other ballot papers, person by person. */
 import { type ElectionRecord, isCopy } from '../../../../core/ledger/index.ts'
-import { uncarriedAmong } from '../../../office/ending/carried-notes.ts'
+import { type Comparison, checkCarried, uncarriedAmong } from '../../../office/ending/carried-notes.ts'
 import { isFailure } from '../../../office/error.ts'
 import { paperVotersOf } from '../../../office/spares/carried-strikes.ts'
 import { type MissedRevocation, missedRevocations } from '../../../office/spares/later-changes.ts'
 import { finderOf } from '../../../office/voters/compare.ts'
-import type { Person } from '../../../office/voters/directory.ts'
+import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { originalsOf, recordsOf } from '../members.ts'
@@ -13,13 +13,14 @@ import type { DeskElection } from '../situation.ts'
 import { changedRegisterOf, registerFor } from '../spares.ts'
 import { refusedIn } from './copies.ts'
 import { paperPeopleOf } from './people.ts'
+import { takenBackAmong } from './unstrike.ts'
 
-/** Returns the people who are struck off in a copy's original only; undefined without both registers. */
-async function uncarriedPeople(
+/** Finds the people who are struck off in a copy's original only; undefined without both registers. */
+async function compareWithOriginal(
   { network }: Desk,
   home: DeskElection,
   copy: ElectionRecord,
-): Promise<readonly Person[] | undefined> {
+): Promise<Comparison<KnownVoter> | undefined> {
   const [original] = await originalsOf(network!, copy)
   if (original === undefined) return undefined
   const [register, oldRegister] = [await registerFor(home, copy), await registerFor(home, original)]
@@ -30,7 +31,17 @@ async function uncarriedPeople(
     if (isFailure(error, 'register-unfit')) return undefined
     throw error
   })
-  return carried && (await uncarriedAmong(client, copy, carried.voters)).map(({ person }) => person)
+  if (carried === undefined) return undefined
+  const find = finderOf((await paperPeopleOf(home)) ?? [])
+  const lacking = await uncarriedAmong(client, copy, carried.voters)
+  const people = lacking.flatMap(({ person }) => find(person) ?? [])
+  // A cancelled ballot paper keeps a wrong strike that the registrars later take back on the other papers.
+  const ended = original.course?.cancelledAt ?? Infinity
+  const restored = await takenBackAmong(client, home, people, ({ time }) => time >= ended)
+  return {
+    found: carried.voters.length - lacking.length + people.length,
+    uncarried: people.filter((voter) => !restored.includes(voter)),
+  }
 }
 
 /** Returns ticks for the voters whom the registrars had struck off in a copy's original, at any desk. */
@@ -39,10 +50,8 @@ export async function uncarriedTicks(
   home: DeskElection,
   copy: ElectionRecord,
 ): Promise<readonly KnownVoter[] | undefined> {
-  const people = await uncarriedPeople(desk, home, copy)
-  const find = finderOf((await paperPeopleOf(home)) ?? [])
   const own = home.papers && { copies: { [copy.draft.uuid]: 'yes' as const } }
-  return people?.flatMap((person) => find(person) ?? []).map((voter) => ({ ...voter, ...own }))
+  return (await compareWithOriginal(desk, home, copy))?.uncarried.map((voter) => ({ ...voter, ...own }))
 }
 
 /** Returns the voters who lack their strike, for each copy that this desk can check. */
@@ -50,11 +59,15 @@ export async function uncarriedIn(
   desk: Desk,
   home: DeskElection,
 ): Promise<ReadonlyMap<string, readonly KnownVoter[]>> {
-  const refused = new Map(refusedIn(await paperFileOf(home.folder).read()))
+  const { client } = await desk.network!.connection()
   const found = new Map<string, readonly KnownVoter[]>()
-  for (const copy of recordsOf(home).filter(isCopy)) {
-    const ticks = refused.has(copy.draft.uuid) ? [] : await uncarriedTicks(desk, home, copy)
-    if (ticks !== undefined) found.set(copy.draft.uuid, ticks)
+  for (const record of recordsOf(home).filter(isCopy)) {
+    const uncarried = await checkCarried(client, record, async (copy) => {
+      const { uuid } = copy.draft
+      const file = await paperFileOf(home.papers ? home.folder : new ElectionFolder(desk.folder, uuid)).read()
+      return new Map(refusedIn(file)).has(uuid) ? 'void' : compareWithOriginal(desk, home, copy)
+    })
+    if (uncarried !== undefined) found.set(record.draft.uuid, uncarried)
   }
   return found
 }

@@ -1,7 +1,7 @@
 /** Finds the people who voted on paper but were not struck off in time. They might have voted twice. */
 
 import { fromHex, toHex } from '../../../../core/base/index.ts'
-import { applies } from '../../../../core/ledger/index.ts'
+import { applies, type ElectionRecord, takesStrikes } from '../../../../core/ledger/index.ts'
 import type { Reporter } from '../../../office/reporter.ts'
 import { type StruckKeys, struckKeys, votedTwice } from '../../../office/voters/double-votes.ts'
 import { credentialIn } from '../../../office/voters/voter-register.ts'
@@ -11,7 +11,11 @@ import { recordsOf } from '../members.ts'
 import type { DeskElection } from '../situation.ts'
 import { boxesOf } from './boxes.ts'
 import { mayLackStrikes, unlapsedIn } from './status.ts'
-import { isOverdue, waitingIn } from './ticks.ts'
+import { isOverdue, unsigned, waitingIn } from './ticks.ts'
+
+function sentIn({ takenBack = [] }: DeskElection, file: PaperFile): readonly KnownVoter[] {
+  return unsigned(file, takenBack).sent
+}
 
 /** Returns the voters who are ticked off here, and whose strike this desk cannot be sure of. */
 export function doubtfulIn(election: DeskElection, file: PaperFile): readonly KnownVoter[] {
@@ -19,7 +23,7 @@ export function doubtfulIn(election: DeskElection, file: PaperFile): readonly Kn
   // From protocol version 5 on, a strike can lapse, and the strikes of other registrars hide that in the counters.
   const isSure =
     !records.some((one) => applies('requests', one)) && !mayLackStrikes(records, file.sent.length)
-  return waitingIn({ waiting: [...file.waiting, ...(isSure ? [] : file.sent)] })
+  return waitingIn({ waiting: [...file.waiting, ...(isSure ? [] : sentIn(election, file))] })
 }
 
 /** Returns the doubtful voters who are not struck off. Other registrars may have struck them off. */
@@ -33,26 +37,29 @@ export async function lateIn(
 
 /** Returns the voters whose strike this registrar has signed, if it still waits or has lapsed. */
 export async function unfinishedIn(desk: Desk, election: DeskElection): Promise<readonly KnownVoter[]> {
-  const { sent } = await paperFileOf(election.folder).read()
-  return notStruck(desk, election, waitingIn({ waiting: sent }))
+  const sent = sentIn(election, await paperFileOf(election.folder).read())
+  return notStruck(desk, election, waitingIn({ waiting: sent }), takesStrikes)
 }
 
 /** Returns the unfinished voters whose signature may have lapsed. The counters can hide them behind other strikes. */
 export async function lapsedIn(desk: Desk, election: DeskElection): Promise<readonly KnownVoter[]> {
-  const { sent } = await paperFileOf(election.folder).read()
+  const sent = sentIn(election, await paperFileOf(election.folder).read())
   const isQuiet = unlapsedIn(recordsOf(election)).length === 0
   const waiting = sent.filter((line) => isQuiet || isOverdue(line, election.slowest!.time))
-  return notStruck(desk, election, waitingIn({ waiting }))
+  return notStruck(desk, election, waitingIn({ waiting }), takesStrikes)
 }
 
-async function notStruck(
+/** Returns those of the voters who lack a strike on one of the chosen ballot papers. */
+export async function notStruck(
   desk: Desk,
   election: DeskElection,
   doubtful: readonly KnownVoter[],
+  isChosen: (record: ElectionRecord) => boolean = () => true,
 ): Promise<readonly KnownVoter[]> {
+  if (!recordsOf(election).some(isChosen)) return []
   if (doubtful.length === 0 || !recordsOf(election).some((one) => one.paper ?? one.tickets)) return doubtful
   const { client } = await desk.network!.connection()
-  const boxes = await boxesOf(election)
+  const boxes = (await boxesOf(election)).filter(({ read }) => isChosen(read.record))
   const struck = await Promise.all(boxes.map(({ read }) => struckKeys(client, read.record.draft.uuid)))
   return doubtful.filter((voter) =>
     boxes.some((box, i) => {

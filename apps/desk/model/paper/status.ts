@@ -18,10 +18,10 @@ import {
 import { requestDeadline, requestsOf } from '../../../office/requests/requests.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
-import { paperFileOf } from '../../store/paper.ts'
+import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { copiesAmong, namedIn, uncopiedVoters } from './copies.ts'
-import { isOverdue, waitingIn } from './ticks.ts'
+import { isOverdue, unsigned, waitingIn } from './ticks.ts'
 
 /**
  * What must happen next, while voters can be struck off:
@@ -66,9 +66,10 @@ export async function paperStatus(
   id: string,
   records: readonly ElectionRecord[],
   time = 0,
+  takenBack: readonly KnownVoter[] = [],
 ): Promise<PaperStatus> {
   const folder = new ElectionFolder(desk.folder, id)
-  const file = await paperFileOf(folder).read()
+  const file = unsigned(await paperFileOf(folder).read(), takenBack)
   const open = records.filter(takesStrikes)
   const [waiting, sent] = [waitingIn(file).length, file.sent.length]
   const own = { waiting, sent, isChecked: file.twice !== undefined }
@@ -81,7 +82,9 @@ export async function paperStatus(
   const isDismissed = file.dismissed === countersOf(records)
   const undecided = isDismissed ? 0 : Math.max(...open.map(undecidedStrikes))
   const isAwaited = open.some((record) => undecidedStrikes(record) > 0 && sent < namedIn(record))
-  const gaps = open.map((record) => (file.carried?.[record.draft.uuid] ?? 0) - namedIn(record))
+  const gaps = open.map(
+    (one) => (file.carried?.[one.draft.uuid] ?? 0) - namedIn(one) - (one.unstrikes?.length ?? 0),
+  )
   const lacking = isDismissed ? 0 : Math.max(...gaps)
   const unlapsed = unlapsedIn(records).reduce((sum, { voters }) => sum + voters, 0)
   // Another registrar's late signature makes a lapsed strike wait anew, but without this registrar's.

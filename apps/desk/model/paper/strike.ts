@@ -2,7 +2,7 @@
 
 import { reconciliationOf } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
-import { type ElectionRecord, provisionsOf, takesStrikes } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, isCopy, provisionsOf, takesStrikes } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../../office/error.ts'
 import type { Session } from '../../../office/offices.ts'
 import { type Approved, approve, hashOfPlan } from '../../../office/plan.ts'
@@ -26,10 +26,11 @@ import { boxesOf } from './boxes.ts'
 import { uncarriedTicks } from './carried.ts'
 import { uncheckedAmong } from './checked.ts'
 import { answered, copiesAmong, namedIn, uncopiedVoters, undecidedIn } from './copies.ts'
-import { unfinishedIn } from './late.ts'
+import { notStruck, unfinishedIn } from './late.ts'
 import { paperPeopleOf } from './people.ts'
 import { unlapsedIn } from './status.ts'
 import { struckOff, ticked, tickOf, unsigned, waitingIn } from './ticks.ts'
+import { takenBackTicks, withUnstrikesSeen } from './unstrike.ts'
 
 export interface TicksPlan extends StrikePlan {
   readonly ticks: readonly KnownVoter[]
@@ -139,7 +140,9 @@ export async function signTicks(
   const done = plan.ticks
     .filter(({ credential }) => !leftOut.has(credential))
     .map((tick) => ({ ...tick, ...lapse }))
-  await paperFileOf(election.folder).change((before) => struckOff(before, done))
+  await paperFileOf(election.folder).change((before) =>
+    withUnstrikesSeen(struckOff(before, done), plan.records),
+  )
   requireAllStruck(struck)
 }
 
@@ -164,9 +167,12 @@ export async function carryOver(
   copy: string,
 ): Promise<void> {
   const copies = recordsOf(election).filter((one) => copiesAmong([one]).some((id) => !copy || id === copy))
-  const { ticks: earlier, ...uncopied } = await uncopiedVoters(desk, election.uuid, copies)
   const lineageOf = async (one: ElectionRecord) => [one, ...(await originalsOf(desk.network!, one))] as const
   const lineages = await Promise.all(copies.map(lineageOf))
+  // An original can still have ticks whose strikes were taken back.
+  for (const { draft } of lineages.flat().filter(({ unstrikes }) => unstrikes))
+    await takenBackTicks(desk, (await loadElection(desk, draft.uuid))!, true)
+  const { ticks: earlier, ...uncopied } = await uncopiedVoters(desk, election.uuid, copies)
   // A corrected election has other credentials. A label that fits several people identifies none.
   const people = new Map<string, KnownVoter | undefined>()
   for (const one of (await paperPeopleOf(election)) ?? [])
@@ -223,7 +229,10 @@ export async function settleEarlierPaper(
   if (!stillCount || !takesStrikes(copy)) return
   await carryOver(desk, home, true, uuid)
   const agreed = new Set((await uncarriedTicks(desk, home, copy))?.map(tickOf))
-  const ticks = waitingIn(await paper.read()).filter((tick) => agreed.has(tickOf(tick)))
+  const carried = waitingIn(await paper.read()).filter((tick) => agreed.has(tickOf(tick)))
+  // A tick is for all ballot papers, but the clerk has approved no new strike outside the copy.
+  const unapproved = new Set(await notStruck(desk, home, carried, (one) => takesStrikes(one) && !isCopy(one)))
+  const ticks = carried.filter((tick) => !unapproved.has(tick))
   if (ticks.length === 0) return
   const boxes = await boxesOf(home)
   const strikes = await planStrikes(

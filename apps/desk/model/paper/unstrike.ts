@@ -1,14 +1,25 @@
 /** Takes back strikes that enough registrars have signed. */
+import type { Client } from '../../../../client/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
-import { firstCredential, type Unstrike } from '../../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  firstCredential,
+  type MadeUnstrike,
+  type Unstrike,
+} from '../../../../core/ledger/index.ts'
 import { type AnyPlan, requireInTime, signChange } from '../../../office/changes/plan.ts'
 import type { AnyRequested } from '../../../office/changes/standing.ts'
+import { isFailure } from '../../../office/error.ts'
 import type { Session } from '../../../office/offices.ts'
 import type { Approved } from '../../../office/plan.ts'
+import { takenBackKeys } from '../../../office/voters/double-votes.ts'
 import { credentialIn } from '../../../office/voters/voter-register.ts'
-import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
+import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
+import type { Desk } from '../desk.ts'
+import { recordsOf } from '../members.ts'
 import type { DeskElection } from '../situation.ts'
 import { boxesOf } from './boxes.ts'
+import { isAmong } from './late.ts'
 import { paperPeopleOf } from './people.ts'
 import { tickOf, unsigned, unticked } from './ticks.ts'
 
@@ -48,4 +59,59 @@ export async function signUnstrike(
 ): Promise<void> {
   requireInTime(plan, await signChange(plan, session))
   await paperFileOf(folder).change((before) => unsigned(unticked(before, voters.map(tickOf)), voters))
+}
+
+/** Returns those of the voters whose strike one of the chosen acts has taken back, on any ballot paper. */
+export async function takenBackAmong(
+  client: Client,
+  election: DeskElection,
+  voters: readonly KnownVoter[],
+  isChosen: (made: MadeUnstrike) => boolean,
+): Promise<readonly KnownVoter[]> {
+  if (voters.length === 0 || !recordsOf(election).some(({ unstrikes }) => unstrikes?.some(isChosen)))
+    return []
+  const found = new Set<KnownVoter>()
+  for (const box of await boxesOf(election)) {
+    const { record } = box.read
+    const keys = await takenBackKeys(client, record, record.unstrikes?.filter(isChosen))
+    for (const voter of voters) {
+      const key = credentialIn(box, fromHex(voter.credential)!)
+      if (key && isAmong(keys, { ...voter, credential: toHex(key) })) found.add(voter)
+    }
+  }
+  return [...found]
+}
+
+/** Notes that the acts by which these elections have taken strikes back concern no line in `sent`. */
+export function withUnstrikesSeen(file: PaperFile, records: readonly ElectionRecord[]): PaperFile {
+  const ids = records.flatMap(({ unstrikes = [] }) => unstrikes.map(({ id }) => toHex(id)))
+  const unseen = ids.filter((id) => !file.unstrikes?.includes(id))
+  return unseen.length === 0 ? file : { ...file, unstrikes: [...(file.unstrikes ?? []), ...unseen] }
+}
+
+/**
+ * Finds the signed ticks whose strikes were taken back without this desk. They would look like lapsed ones,
+ * which the desk signs again and carries into copies. With `settles`, also removes them from `paper.json`.
+ */
+export async function takenBackTicks(
+  { network }: Desk,
+  election: DeskElection,
+  settles: boolean,
+): Promise<readonly KnownVoter[]> {
+  const records = recordsOf(election)
+  if (election.reading.problem || !records.some(({ unstrikes }) => unstrikes)) return []
+  const paper = paperFileOf(election.folder)
+  const file = await paper.read()
+  if (file.sent.length === 0 || withUnstrikesSeen(file, records) === file) return []
+  try {
+    const { client } = await network!.connection()
+    const isUnseen = ({ id }: MadeUnstrike): boolean => !file.unstrikes?.includes(toHex(id))
+    const voters = await takenBackAmong(client, election, file.sent, isUnseen)
+    if (settles) await paper.change((before) => withUnstrikesSeen(unsigned(before, voters), records))
+    return voters
+  } catch (error) {
+    // The next page tries again.
+    if (isFailure(error)) return []
+    throw error
+  }
 }

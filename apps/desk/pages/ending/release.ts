@@ -31,6 +31,7 @@ import { type DeskElection, loadElection, whyNoRecord } from '../../model/situat
 import { votersHomeOf } from '../../model/spares.ts'
 import { awaitsTotals } from '../../model/tasks/ending.ts'
 import { findTask } from '../../model/tasks/index.ts'
+import { isRegistrar } from '../../model/tasks/task.ts'
 import type { KnownVoter } from '../../store/paper.ts'
 import { changeWords } from '../changes/parts.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -81,7 +82,7 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   const uncarried = new Map<string, readonly KnownVoter[]>()
   for (const id of new Set(await Promise.all(closed.map((one) => votersHomeOf(request, one))))) {
     const home = await loadElection(request, id)
-    if (home === undefined) continue
+    if (home === undefined || !isRegistrar(home.situation)) continue
     const obstacle = await strikesHtml(request, home)
     if (obstacle) return { title, body: obstacle }
     const missed = await missedIn(request, home)

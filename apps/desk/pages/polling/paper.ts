@@ -194,7 +194,8 @@ async function screenOf(
 
 /** Reads the status. While strikes wait for signatures, also looks for lapses that the counters hide. */
 async function checkedStatus(request: PageRequest, election: DeskElection): Promise<PaperStatus> {
-  const status = await paperStatus(request, election.uuid, recordsOf(election), election.slowest!.time)
+  const { uuid, slowest, takenBack } = election
+  const status = await paperStatus(request, uuid, recordsOf(election), slowest!.time, takenBack)
   const isWaiting = status.step === 'awaits-me' || status.step === 'awaits-others'
   if (!isWaiting || !canRetract(election) || election.reading.problem) return status
   return (await lapsedIn(request, election)).length > 0 ? { ...status, step: 'lapsed' } : status

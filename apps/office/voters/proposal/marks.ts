@@ -4,13 +4,13 @@ import { type ValueGroup, valueKey } from '../values.ts'
 const keysOf = (words: string): ReadonlySet<string> => new Set(words.split(/\s+/).map(valueKey))
 
 const YES =
-  keysOf(`yes y true 1 x [x] × ✓ ✔ ✔️ ✅ ☑ ☒ ✗ ✘ √ + * ○ 〇 ◯ ● ok voted ja wahr oui vrai sí si sì sim
-  verdadero vero waar tak ano igen kyllä evet da да так истина х ναι はい 有 済 是 예 כן نعم بله`)
+  keysOf(`yes y true 1 x [x] × ✓ ✔ ✔️ ✅ ☑ ☒ ✗ ✘ √ + * ○ 〇 ◯ ● ok voted present ja wahr oui vrai sí si sì
+  sim verdadero vero waar tak ano igen kyllä evet da да так истина х ναι はい 有 済 是 예 כן نعم بله`)
 const NO =
-  keysOf(`no false ☐ [] ❌ notvoted nein falsch non faux falso não nao nee onwaar nej nei nie nem hayır
-  нет ні ложь όχι いいえ 無 未 否 아니오 아니요 לא لا خیر`)
-/** These mean no only beside a yes. Alone, they can be a ward or a placeholder. */
-const SHORT_NO = keysOf('n ne ei 0 -')
+  keysOf(`no false ☐ [] ❌ notvoted didnotvote nein falsch non faux falso não nao nee onwaar nej nei nie
+  nem hayır нет ні ложь όχι いいえ 無 未 否 아니오 아니요 לא لا خیر`)
+/** These mean no only beside a yes. Alone, they can be a ward, a placeholder or a postal voter. */
+const SHORT_NO = keysOf('n ne ei 0 - absent')
 /** Pairs of initials, such as those of ja and nein. */
 const INITIALS = ['j n', 'n o', 'f t']
 

@@ -1,7 +1,7 @@
 /** Implements `psephos election draft`. */
 
 import { isoTime, shell } from '../../../core/base/index.ts'
-import { allTrustees } from '../../../core/ledger/index.ts'
+import { allTrustees, companionOf, provisionsOf } from '../../../core/ledger/index.ts'
 import { draftedTable, listedExchanges } from '../../office/exchange/view.ts'
 import { localTime } from '../../office/local-time.ts'
 import { oneLine, table } from '../../office/text.ts'
@@ -86,6 +86,18 @@ export async function runDraft(file: string, options: DraftOptions, context: Con
   const { folder, hasCodes } = await codesFolder(uuid)
   const roll = `${folder}/roll.json`
   const shown = advice.length > 0 ? ['--draft', 'show.json'] : []
+  const flags = ['--voters', voters, '--election', uuid, ...shown, '--out', folder]
+  const generate = shell`  psephos credentials generate ${flags}`
+  const canKeepCodes = companionOf(record).corrects !== undefined && !provisionsOf(record).returnCodes
+  const making = canKeepCodes
+    ? [
+        'To keep the old letters valid, make it from their folder of codes:',
+        shell`  psephos credentials copy OLD-FOLDER ${flags} ${context.given.network}`,
+        'Or make new codes, which need new letters:',
+        generate,
+        'Then publish it:',
+      ]
+    : [generate]
   context.say(
     `Election ${draft.uuid} is drafted (final at height ${height}).`,
     `It opens on ${localTime(draft.opensAt)} and closes on ${localTime(draft.closesAt)}.`,
@@ -93,15 +105,11 @@ export async function runDraft(file: string, options: DraftOptions, context: Con
       `Make sure that they are running: ${trustees.join(', ')}.`,
     'To see their progress, and who has to act next:',
     shell`  psephos election show ${draft.uuid} ${context.given.network}`,
-    'Its roll must also be published before it opens:',
+    `Its roll must also be published before it opens${canKeepCodes && !hasCodes ? '.' : ':'}`,
     ...(advice.length > 0
       ? [shell`  psephos election show ${draft.uuid} --json ${context.given.network} > show.json`]
       : []),
-    ...(hasCodes
-      ? []
-      : [
-          shell`  psephos credentials generate --voters ${voters} --election ${uuid} ${shown} --out ${folder}`,
-        ]),
+    ...(hasCodes ? [] : making),
     shell`  psephos roll publish ${uuid} ${roll} --key REGISTRAR.key ${context.given.network}`,
     ...advice,
   )

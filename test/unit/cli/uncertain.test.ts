@@ -49,6 +49,15 @@ describe('a motion that a late list of paper voters would carry', () => {
       await says(town.run('verify', older), /layout 1 would hide/, 1)
     }))
 
+  it('can be repeated with the old letters, as the draft of its copy says', () =>
+    inTown(async ({ chain, run, path, write, administer }) => {
+      const uuid = aLateList(chain)
+      agreeOn(chain, uuid, CANCEL)
+      await run('election', 'copy', uuid, '--out', path('a.json'))
+      const file = { ...JSON.parse(readFileSync(path('a.json'), 'utf8')), opensAt: '+1h', closesAt: '+2h' }
+      await says(administer('draft', write('b.json', JSON.stringify(file))), /old letters.*credentials copy/s)
+    }))
+
   it('keeps its figures when it is voided', () =>
     inTown(async ({ chain, run, path }) => {
       const uuid = aLateList(chain)

@@ -21,8 +21,9 @@ export async function differenceScreen(
   const parts = contests.map(async (contest) => {
     const { election, decision } = contest
     return [
-      decision.questions.map((one) => one.isUncertain && heading(userText(one.question.question))),
-      list(uncertainLines(decision, words)),
+      decision.questions
+        .filter(({ isUncertain }) => isUncertain)
+        .map(({ question }) => [heading(userText(question.question)), list(uncertainLines(decision, words))]),
       details(texts.ending.figures, await decisionHtml(texts, decision)),
       isVoidable(contest) && paragraph(link(linkTo('change', { election, act: 'void' }), t.void)),
     ]

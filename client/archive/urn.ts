@@ -43,6 +43,8 @@ export interface Urn {
   readonly revoked?: number
   /** Number of voters whose ballots stayed sealed. These ballots are not part of `leftOut`. Missing if 0. */
   readonly sealed?: number
+  /** The public credentials of these voters, in hexadecimal. */
+  readonly sealedCredentials?: readonly string[]
   /** Number of struck-off voters. */
   readonly struck: number
 }
@@ -90,7 +92,7 @@ export async function readUrn(
   return {
     ...urn,
     ...(ofRevoked > 0 && { revoked: ofRevoked }),
-    ...(sealed.size > 0 && { sealed: sealed.size }),
+    ...(sealed.size > 0 && { sealed: sealed.size, sealedCredentials: [...sealed] }),
   }
 }
 

@@ -69,10 +69,11 @@ function doubtsOf(
 
 /** Says why the count of a closed election waits, and what happens at its deadline. */
 export function awaitedLines(
-  { awaits, deadline, toBeSealed }: Pick<Reconciliation, 'awaits' | 'deadline' | 'toBeSealed'>,
+  { awaits, deadline, toBeSealed, isReleased }: Reconciliation,
   words: ChangeWords,
 ): readonly string[] {
-  if (awaits === undefined) return []
+  // The record keeps its reason to wait until the block after the release.
+  if (awaits === undefined || (awaits === 'release' && isReleased)) return []
   const t = words.changes
   const fails = awaits === 'ballots' && toBeSealed === undefined
   const why = awaits === 'ballots' && !fails ? t.course.seals : t.awaited[awaits]
@@ -87,7 +88,20 @@ export function waitLines(election: ElectionRecord, words: ChangeWords): readonl
   if (deadline === undefined || !awaitsCount(election)) return []
   const t = words.changes.course
   const awaits = election.ending?.awaits
-  if (awaits !== undefined) return [t.closed, ...awaitedLines(reconciliationOf(election), words)]
+  const figures = reconciliationOf(election)
+  if (awaits !== undefined)
+    return [t.closed, ...awaitedLines(figures, words), ...releaseLines(figures, words)]
   const sentence = reopenUntil >= deadline ? t.heldByStandstill : t.heldByOthers
   return [sentence({ time: changeTime(deadline, words) })]
+}
+
+/** Says that the awaited release is made, or which ballots it would seal. */
+function releaseLines(
+  { awaits, releasedAt, toBeSealed }: Reconciliation,
+  words: ChangeWords,
+): readonly string[] {
+  if (awaits !== 'release') return []
+  const t = words.changes.reconciliation
+  if (releasedAt !== undefined) return [t.released({ time: changeTime(releasedAt, words) })]
+  return toBeSealed === undefined ? [] : [t.staysSealed({ ballots: words.format.number(toBeSealed) })]
 }

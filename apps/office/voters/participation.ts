@@ -26,7 +26,7 @@ import type { Person } from './directory.ts'
 import { type Registered, readRegister } from './register.ts'
 import { type BallotBox, credentialIn, currentCodeIn, loadVoterRegister } from './voter-register.ts'
 
-/** How a voter has taken part: with an electronic ballot that counts, on paper, or not at all. */
+/** How a voter has taken part: with a counting or sealed electronic ballot, on paper, or not at all. */
 export type Way = 'electronic' | 'paper' | 'none'
 
 /** A voter in a register, and how that voter has taken part. */
@@ -101,7 +101,9 @@ function participants(
       return box.ways.get(toHex(code))
     })
     const way = (['paper', 'electronic', 'removed'] as const).find((one) => ways.includes(one)) ?? 'none'
-    const counted = own.filter((_, i) => ways[i] === 'electronic').map(({ read }) => read.record.draft.name)
+    const counted = own
+      .filter(({ read }, i) => ways[i] === 'electronic' && !read.record.reconciliation?.sealed)
+      .map(({ read }) => read.record.draft.name)
     return way === 'removed' ? [] : [{ ...person, credential: toHex(credentialOf()), way, counted }]
   })
   if (strangers.size === 0) return voters
@@ -133,8 +135,8 @@ async function votesIn(client: Client, uuid: string, reporter: Reporter): Promis
 }
 
 /**
- * Returns the public credentials, in hexadecimal, that have a ballot on the board. The set is empty before
- * the election opens.
+ * Returns the public credentials, in hexadecimal, that have a ballot on the board or a sealed one. The set is
+ * empty before the election opens.
  */
 async function voterCredentials(
   client: Client,
@@ -144,10 +146,11 @@ async function voterCredentials(
   const { board, ballots } = (await client.election(uuid)).record
   if (board === undefined || ballots === 0) return new Set()
   return withTemporaryFile(async (file) => {
-    await fetchArchive(client, uuid, file, reporter)
-    const credentials = new Set<string>()
-    for (const ballot of archivedBallots(sourceOfShared(file.shared())))
-      credentials.add(ofFile('the archive', ballot).credential)
+    const { record, height } = await fetchArchive(client, uuid, file, reporter)
+    const archive = sourceOfShared(file.shared())
+    const urn = record.reconciliation?.sealed && (await client.urn({ record, height, archive }))
+    const credentials = new Set(urn?.sealedCredentials)
+    for (const ballot of archivedBallots(archive)) credentials.add(ofFile('the archive', ballot).credential)
     return credentials
   })
 }

@@ -12,7 +12,7 @@ import { requestsOf } from '../../../office/requests/requests.ts'
 import { takesVoterChanges } from '../../../office/spares/plan.ts'
 import { ACTS, type Act, endingOf, scopeAt, subjectsOf } from '../../model/changes/acts.ts'
 import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
-import { hasTooFewBallots } from '../../model/tasks/ending.ts'
+import { awaitsTotals, hasTooFewBallots } from '../../model/tasks/ending.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { details, heading, link, list, paragraph, stack, withDetailBelow } from '../frame/components.ts'
@@ -40,6 +40,8 @@ async function show(request: PageRequest, election: DeskElection): Promise<Scree
     .map((act) => link(linkTo('change', { election: uuid, act }), t.acts[act]))
   if (isRegistrar(situation) && scope.own.some(takesVoterChanges))
     offers.unshift(link(linkTo('spares', { election: uuid }), texts.spares.title))
+  if (isRegistrar(situation) && awaitsTotals(record))
+    offers.push(link(linkTo('totals', { election: uuid }), texts.elections.tasks.totals))
   if (requestsOf(scope.own, now).some(({ kind }) => kind === 'release') && isRegistrar(situation))
     offers.push(link(linkTo('release', { election: uuid }), texts.elections.tasks.release))
   const offices = await request.network!.knownOffices()

@@ -36,7 +36,8 @@ describe('a reconciled election', () => {
         [report.ok, report.unproven, differenceOf(record, report)],
         [true, undefined, undefined],
       )
-      assert.deepEqual(await client.urn({ archive, record }), one.urn)
+      const { sealedCredentials, ...figures } = { ...(await client.urn({ archive, record })) }
+      assert.deepEqual([figures, sealedCredentials?.length], [one.urn ?? {}, one.urn?.sealed])
       assert.equal((await client.struckOff(uuid)).size, one.urn?.struck ?? 0)
       assert.equal(/stayed sealed.*: 1 of the 2/.test(story), one.urn?.sealed === 1)
       assert.equal(/released the count.*voided the result/s.test(story), one.isVoided === true)

@@ -1,0 +1,52 @@
+/** What the desk and the commands say about a voter whose ballot stays sealed. */
+import { strict as assert } from 'node:assert'
+import { readFileSync } from 'node:fs'
+import { succeeded } from '../../support/desk/ballot-papers.ts'
+import { agreeOnTotals } from '../../support/desk/ending.ts'
+import { codesIn, withSpares } from '../../support/desk/spares.ts'
+import { agreeOn, RELEASE } from '../../support/ledger/endings.ts'
+import { closeElection, extend } from '../../support/ledger/ledger-builders.ts'
+
+describe('the only online ballot of an election with paper', () => {
+  it('is announced as sealed, and its voter is listed as having voted', () =>
+    withSpares(
+      async ({ uuid, chain, as, path, restart, publish, open, vote }) => {
+        const said = async (...args: string[]) => succeeded(await as('', ...args))
+        const page = async (name: string) => (await (await restart()).open(`${name}?election=${uuid}`)).text
+        const register = ['--register', path('codes/register.csv')]
+        await publish('registrar 1')
+        succeeded(
+          await as(
+            'registrar 2',
+            'roll',
+            'sign',
+            uuid,
+            path('codes/roll.json'),
+            ...register,
+            '--voters',
+            path('list.csv'),
+          ),
+        )
+        open()
+        vote(codesIn(path('codes/credentials.csv'))[0]!)
+        closeElection(chain, uuid)
+        assert.match(await said('election', 'show', uuid), /stay sealed.*: 1\./)
+        assert.match(await page('changes'), /stay sealed.*href="totals/s)
+
+        agreeOnTotals(chain, uuid, 0, 0)
+        agreeOn(chain, uuid, RELEASE)
+        const released = await page('release')
+        assert.match(released, /released the count on/)
+        assert.doesNotMatch(released, /waits until/)
+
+        extend(chain, [])
+        extend(chain, [])
+        assert.match(await said('election', 'show', uuid), /1 of \d voters voted/)
+        const list = ['roll', 'voted', uuid, ...register, '--out']
+        await said(...list, path('voted.csv'))
+        assert.match(readFileSync(path('voted.csv'), 'utf8'), /Ada.*electronically/)
+        assert.match(await said(...list, path('cast.csv'), '--addresses', path('list.csv')), /counts: 0/)
+      },
+      { paper: true, reconcile: true, leastBallots: 3 },
+    ))
+})

@@ -121,7 +121,7 @@ Architecture: amd64
 Maintainer: ${MAINTAINER}
 Installed-Size: ${kibibytes}
 Depends: libc6 (>= 2.28), libgcc-s1, libstdc++6, passwd
-Recommends: tzdata
+Recommends: iproute2, tzdata
 Section: net
 Priority: optional
 Description: voting network whose elections anybody can recount

@@ -17,6 +17,8 @@ const HOME = '/var/lib/psephos/node'
 const PAGE = `https://${DOMAIN}/`
 const ALONE = `psephos setup alone --name City --network Votes --notice 2 --domain ${DOMAIN}`
 const OWN_TLS = '--tls own --certificate /srv/local.pem --certificate-key /srv/local.key'
+const NPM_LINK = '/usr/local/bin/psephos'
+const NPM_FOLDER = '/usr/local/lib/node_modules/psephos'
 
 describe('the Debian package under systemd', () => {
   let media: Media
@@ -83,7 +85,9 @@ describe('the Debian package under systemd', () => {
   it("takes root's commands, reports what is missing, and leaves only the keys after a purge", () =>
     withMachines(media, ['city', 'unused'], async (city) => {
       let root = await logIn(city)
+      await linkLikeNpm(root)
       await install(root, 'new')
+      await root.runs(`test ${NPM_LINK} -ef /usr/bin/psephos`)
       await root.runs(`${ALONE} ${OWN_TLS} --backup /mnt/backups`, AGREE)
       await usesPackagedUnits(root)
       await loseBackupFolder(city, root)
@@ -93,6 +97,7 @@ describe('the Debian package under systemd', () => {
       await root.runs(
         'apt-get -y remove psephos && ! systemctl is-active psephos@node psephos-backup@node.timer',
       )
+      await root.runs(`test ${NPM_LINK} -ef ${NPM_FOLDER}/main.js && rm -r ${NPM_LINK} ${NPM_FOLDER}`)
       await install(root, 'new')
       await usesPackagedUnits(root)
       await root.runs('apt-get -y purge psephos')
@@ -128,6 +133,10 @@ function townAt(machine: Machine, root: Person): Town {
 async function install(root: Person, release: 'old' | 'new'): Promise<void> {
   await root.runs(`(cd /srv/${release} && ${root.looksUp('operators', 'apt install')} --yes)`)
   assert.equal(await root.runs('command -v node; dpkg --verify psephos'), '')
+}
+
+async function linkLikeNpm(root: Person): Promise<void> {
+  await root.runs(`install -D /dev/null ${NPM_FOLDER}/main.js && ln -sr ${NPM_FOLDER}/main.js ${NPM_LINK}`)
 }
 
 async function usesPackagedUnits(root: Person): Promise<void> {

@@ -40,7 +40,7 @@ function review({ folder, browser }: DeskScene, uuid: string, more: object = {})
     spares: 5,
     withdrawals: true,
     paper: true,
-    releaseWithin: '3d',
+    reconcile: true,
     leastBallots: 3,
     ...more,
   }

@@ -66,7 +66,7 @@ async function followManual(directory: string, skipTo: SkipTo): Promise<void> {
 }
 
 /**
- * Runs a script with the built `psephos` on its path; it and all it started end with the time limit. When it
+ * Runs a script with the built `psephos` on its path; it and all it started end after a long silence. When it
  * prints {@link WAITING}, it gets a line of input after `skip`.
  */
 function runScript(script: string, directory: string, skip?: () => Promise<void>): Promise<CommandRun> {
@@ -106,6 +106,7 @@ function runScript(script: string, directory: string, skip?: () => Promise<void>
     }
     child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr += text))
     const timer = setTimeout(end, MAX_WAIT_MS)
+    child.stdout.on('data', () => timer.refresh())
     process.once('exit', end)
     child.once('error', reject)
     child.once('exit', end)

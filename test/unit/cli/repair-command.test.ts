@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { dataPaths } from '../../../node/home/home.ts'
-import { isRestored, markRestored, HomeGuards } from '../../../node/repair/restored-home.ts'
+import { HomeGuards, isRestored, markRestored } from '../../../node/repair/restored-home.ts'
 import { openGuards, saveJournal, saveLastSigned } from '../../../storage/index.ts'
 import { testnet } from '../../e2e/town.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'

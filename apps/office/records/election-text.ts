@@ -69,7 +69,8 @@ function turnout(record: ElectionRecord, decision: Decision): string {
   if (exchangeIn(record.draft.questions) !== undefined) return ballotsText(record)
   const { eligible = 0, voters } = decision.turnout
   const { offRoll } = turnoutShare(decision, ENGLISH_VERDICTS.format)
-  const sealed = BigInt(record.reconciliation?.sealed?.ballots ?? 0)
+  // The turnout of a result already includes the voters of sealed ballots.
+  const sealed = decision.uncertain ? 0n : BigInt(record.reconciliation?.sealed?.ballots ?? 0)
   const [electronic, paper, sum] = [voters.electronic + sealed, voters.paper ?? 0n, voters.sum + sealed]
   const ways = paper > offRoll ? `: ${paper - offRoll} on paper, and ${electronic} electronically` : ''
   const further = offRoll > 0n ? [ENGLISH_VERDICTS.verdict.offRoll({ voters: String(offRoll) })] : []

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { agreeOnTotals } from '../../support/desk/ending.ts'
 import { codesIn, withSpares } from '../../support/desk/spares.ts'
-import { agreeOn, RELEASE } from '../../support/ledger/endings.ts'
+import { agreeOn, decryptBy, RELEASE } from '../../support/ledger/endings.ts'
 import { closeElection, extend } from '../../support/ledger/ledger-builders.ts'
 
 describe('the only online ballot of an election with paper', () => {
@@ -46,6 +46,9 @@ describe('the only online ballot of an election with paper', () => {
         await said(...list, path('voted.csv'))
         assert.match(readFileSync(path('voted.csv'), 'utf8'), /Ada.*electronically/)
         assert.match(await said(...list, path('cast.csv'), '--addresses', path('list.csv')), /counts: 0/)
+
+        decryptBy(chain, uuid, ['trustee 1'])
+        assert.match(await said('election', 'show', uuid), /1 of \d voters voted/)
       },
       { paper: true, reconcile: true, leastBallots: 3 },
     ))

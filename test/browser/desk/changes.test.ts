@@ -71,7 +71,11 @@ async function reopenAfterStandstill(scene: Scene, election: Council): Promise<v
   await recordOnce(scene, uuid, awaitsCount)
   await doTask(pat, 'Decide what to do about too few ballots')
   await pat.click('Reopen the voting')
-  await leaveAt(scene, await scanLetter(scene, election, late), 'The count cannot begin')
+  await leaveAt(
+    scene,
+    await scanLetter(scene, election, late),
+    'The count waits until the registrars release',
+  )
   await pat.page.getByRole('group', { name: 'New end of voting' }).getByLabel('Time').fill('20:00')
   await agreeOn(scene, 'The power failed')
   await recordOnce(scene, uuid, (record) => closingOf(record) === closing + 5 * HOUR_MS)

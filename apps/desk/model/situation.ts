@@ -27,9 +27,9 @@ import { ElectionFolder, type Journal } from '../store/election.ts'
 import { countedIn, exchangesWithVoters } from '../store/enrolment.ts'
 import { heldOffices, isRemoved } from '../store/keys.ts'
 import { mailsSent } from '../store/mail.ts'
-import type { KnownVoter } from '../store/paper.ts'
 import { rollHash } from '../store/roll-hash.ts'
 import type { Desk } from './desk.ts'
+import type { DeskElection } from './desk-election.ts'
 import { draftProblems } from './draft.ts'
 import { decisionsOf, hasOpenTie, pollOfMember } from './ending.ts'
 import { readFollowUps } from './follow-ups.ts'
@@ -41,19 +41,7 @@ import { type DeskFiles, familyIn, type Situation } from './tasks/task.ts'
 import { keptRegister } from './voters/kept-register.ts'
 import { settledFiles } from './voters/settled.ts'
 
-/** An election with its files and its certified record. */
-export interface DeskElection extends Published {
-  readonly uuid: string
-  readonly journal: Journal
-  readonly situation: Situation
-  /** The id of the poll, if this draft has several groups and was published as a poll. */
-  readonly poll?: string | undefined
-  /** The election's name; empty if the draft has none yet. */
-  readonly name: string
-  readonly timeZone: string
-  /** The signed ticks that `paper.json` still has, although their strikes were taken back. */
-  readonly takenBack?: readonly KnownVoter[]
-}
+export type { DeskElection }
 
 /** Reads an election. Returns undefined if neither the desk nor the network has it. See {@link settledFiles}. */
 export async function loadElection(

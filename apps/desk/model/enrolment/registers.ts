@@ -25,7 +25,7 @@ import {
   registerPath,
   rollPath,
 } from '../../store/enrolment.ts'
-import type { DeskElection } from '../situation.ts'
+import type { DeskElection } from '../desk-election.ts'
 import { acceptedRolls } from '../tasks/enrolment.ts'
 
 /** The rolls that the network has accepted. */

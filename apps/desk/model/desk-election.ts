@@ -1,0 +1,19 @@
+/** The type of a loaded election. The steps of `situation.ts`, which loads it, import it from here. */
+import type { Journal } from '../store/election.ts'
+import type { KnownVoter } from '../store/paper.ts'
+import type { Published } from './members.ts'
+import type { Situation } from './tasks/task.ts'
+
+/** An election with its files and its certified record. */
+export interface DeskElection extends Published {
+  readonly uuid: string
+  readonly journal: Journal
+  readonly situation: Situation
+  /** The id of the poll, if this draft has several groups and was published as a poll. */
+  readonly poll?: string | undefined
+  /** The election's name; empty if the draft has none yet. */
+  readonly name: string
+  readonly timeZone: string
+  /** The signed ticks that `paper.json` still has, although their strikes were taken back. */
+  readonly takenBack?: readonly KnownVoter[]
+}

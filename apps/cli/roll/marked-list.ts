@@ -13,7 +13,7 @@ import type { Context } from '../context.ts'
 type Asker = Pick<Context, 'ask' | 'progress'>
 type Answer = Pick<MappingOptions, 'only' | 'allRows'>
 
-/** Returns the user's answer as options. If the command must not ask, it fails for a column of marks. */
+/** Returns the user's answer as options. Fails if a column of marks stays open. */
 export async function settleRows(
   path: string,
   bytes: Uint8Array,
@@ -27,7 +27,12 @@ export async function settleRows(
   // A mapping without `allRows` settles nothing here. It can be that of the list of all voters.
   const open = openColumns(layout)
   if (open[0] === undefined) return undefined
-  if (prompter.ask && layout.selection === undefined) return askForRows(path, layout, open, prompter)
+  if (prompter.ask && layout.selection === undefined) {
+    const answer = await askForRows(path, layout, open, prompter)
+    // The choice of a station leaves a column of marks open.
+    if (answer.only) await settleRows(path, bytes, { ...options, ...answer }, prompter)
+    return answer
+  }
   if (!open[0].isMark) return undefined
   const doubt = oneLine(problemLine(openColumnDoubt(open[0], layout)))
   throw new OfficeError('voters-invalid', `${path}: nothing was signed. ${doubt}`)

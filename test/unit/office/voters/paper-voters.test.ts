@@ -245,9 +245,7 @@ describe('a marked list of a polling station', () => {
     const [list, only] = ['Name,Station,Voted\nAda,N,x\nBen,N,\nJina,S,x', { column: 'B', values: ['N'] }]
     await assert.rejects(owners(list, { only }), /Column C "Voted"/)
     assert.equal(await owners(list, { only, allRows: true }), 'Ada,Ben')
-    const warnings: string[] = []
-    await owners(list, {}, { ask: async () => 'N', warn: (line: string) => warnings.push(line) })
-    assert.match(warnings.join(), /Column C "Voted"/)
+    await assert.rejects(owners(list, {}, { ask: async () => 'N' }), /Column C "Voted"/)
   })
 
   it('asks at a terminal until the answer is clear', async () => {

@@ -14,11 +14,13 @@ import { button, checkbox, fieldGroup } from '../../frame/fields.ts'
 import { shortened } from './columns.ts'
 
 /** Draws a box for each value. No box is ticked until the clerk has chosen. */
-export function rowsFields({ columns: t }: Texts, layout: Layout, form?: Form): Content {
+export function rowsFields(texts: Texts, layout: Layout, form?: Form): Content {
+  const t = texts.columns
   const { headings, selection, rows } = layout
   const taken = selection?.only.values.map(valueKey) ?? []
   return [
     paragraph(t.rowsStory),
+    selection && rowsTexts(texts, layout).map((text) => paragraph(text)),
     valueColumns(layout).map(({ column, groups }) =>
       fieldGroup(
         userText(columnsText([column], headings.map(shortened))),

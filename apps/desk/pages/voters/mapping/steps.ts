@@ -50,11 +50,7 @@ export async function importOf(
   const view = await viewList(election.folder, offered)
   const reached = offered.step ?? (kind === 'paper' && view.list.ok ? 'preview' : 'columns')
   const asksRows =
-    kind === 'paper' &&
-    reached === 'preview' &&
-    view.layout &&
-    !view.layout.selection &&
-    openColumns(view.layout).length > 0
+    kind === 'paper' && reached === 'preview' && view.layout && openColumns(view.layout).length > 0
   const step = asksRows ? 'rows' : reached
   // A station's list makes no voters, because its lines are matched with the register.
   const isInDoubt = kind === 'voters' && view.layout !== undefined && askedLines(view.layout).length > 0
@@ -234,7 +230,7 @@ async function answerIn(
     case 'rows rows': {
       const only = rowsFrom(form, layout)
       if (only === undefined) return { errors: { '': texts.columns.oneColumn } }
-      // The preview still names a column of marks if another column selects.
+      // A column of marks stays open if another column selects.
       const { allRows: _, ...others } = options
       return { file, options: { ...others, only }, step: 'preview' }
     }

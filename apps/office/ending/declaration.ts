@@ -3,7 +3,6 @@ import { addFigures, type Figures, recordFigures } from '../../../client/index.t
 import {
   type Decision,
   decide,
-  ENGLISH_VERDICTS,
   type OpenTie,
   openTies,
   uncertainLines,
@@ -25,6 +24,7 @@ import { type ChangePlan, changePlan } from '../changes/plan.ts'
 import { electionName, planRequests, refused, type Signer } from '../changes/requests.ts'
 import type { Family } from '../changes/scope.ts'
 import { obstacleTo, waitingActs } from '../changes/standing.ts'
+import { ENGLISH_VERDICTS } from '../english.ts'
 import { OfficeError, usageError } from '../error.ts'
 import type { Problem } from '../problem.ts'
 import { requireSameQuestions } from '../records/other-questions.ts'

@@ -171,7 +171,7 @@ export class Clerks {
     })
   }
 
-  /** Strikes off in a copy the people whom psephos finds to be struck off in its original. */
+  /** Repeats the original's strikes in a copy. psephos finds the people. */
   async carry(copy: Ward): Promise<void> {
     const original = copy.original!
     const files = { register: copy.codes.register, oldRegister: original.codes.register }

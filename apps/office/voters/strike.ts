@@ -7,8 +7,8 @@
  * handed in with it (`core/ledger/tickets/tickets.ts`).
  *
  * Remaining risks (docs/security/risks.md):
- * - A line without a number can mean a namesake whom the register and `missing.csv` both lack, unless the
- *   registrar gives a current list of voters (`--voters`).
+ * - If the register and `missing.csv` both lack a person, a line without a number can strike off that
+ *   person's namesake. A current list of voters (`--voters`) prevents this.
  * - If the registrar has compared no register at the signing, one without a seal causes only a warning.
  * - If a script signs a reserve's roll without its register, the maker can withhold it to prevent strikes.
  * - Strikes that a registrar sends in many small lists slow down reports.

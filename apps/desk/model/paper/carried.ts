@@ -44,7 +44,7 @@ async function compareWithOriginal(
   }
 }
 
-/** Returns ticks for the voters whom the registrars had struck off in a copy's original, at any desk. */
+/** Returns ticks for the struck-off voters of a copy's original, even if another desk ticked them. */
 export async function uncarriedTicks(
   desk: Desk,
   home: DeskElection,

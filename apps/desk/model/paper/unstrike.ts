@@ -30,7 +30,7 @@ export async function knownVoters(election: DeskElection): Promise<readonly Know
   return [...new Map(all.map((voter) => [tickOf(voter), voter])).values()]
 }
 
-/** Finds the voters whom a request names; undefined unless this desk knows all of them. */
+/** Finds the voters of a request. Returns undefined if one of them is unknown to this desk. */
 export async function votersOfRequest(
   election: DeskElection,
   { record, request }: AnyRequested,

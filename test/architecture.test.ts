@@ -13,6 +13,7 @@ import {
   checkIndexes,
   checkLedgerLayers,
   checkListTypes,
+  checkOfficeLayers,
   checkPackages,
   checkPurity,
   checkUnused,
@@ -59,9 +60,9 @@ const ENTRIES: readonly string[] = [
   'node/trustee/mixer-worker.ts',
   'node/trustee/sealer-worker.ts',
   'apps/cli/main.ts',
-  'apps/office/audit/audit-worker.ts',
-  'apps/office/voters/issue-worker.ts',
-  'apps/office/appearance/picture-worker.ts',
+  'apps/office/reading/archives/audit-worker.ts',
+  'apps/office/register/codes/issue-worker.ts',
+  'apps/office/reading/drafts/appearance/picture-worker.ts',
   'node/web/web-worker.ts',
   'apps/office/library/office.ts',
   'client/programs.ts',
@@ -100,6 +101,16 @@ describe('the architecture', () => {
       'core/ledger/state/a.ts:2: imports ../roll/b.ts from a higher layer',
       'core/ledger/new/a.ts: its folder has no layer',
     ])
+  })
+
+  it('keeps the office in layers: reading, register, plans, output', () => {
+    const planted = [
+      aSourceFile('apps/office/register/codes/a.ts', "import type { B } from '../../plans/rolls/b.ts'"),
+      aSourceFile('apps/office/a.ts', "import { b } from './reading/tables/b.ts'"),
+      aSourceFile('apps/office/new/a.ts', ''),
+    ]
+    assert.deepEqual(checkOfficeLayers(PRODUCT), [])
+    assert.equal(checkOfficeLayers(planted).length, planted.length)
   })
 
   it('keeps the desk in layers: store, model, pages', () => {

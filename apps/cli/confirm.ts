@@ -2,8 +2,8 @@
 
 import { OfficeError } from '../office/error.ts'
 import { type Approved, approve, hashOfPlan, type Plan } from '../office/plan.ts'
+import { isAboutCustody } from '../office/plans/drafts/custody.ts'
 import { problemLine } from '../office/problem.ts'
-import { isAboutCustody } from '../office/records/custody.ts'
 import type { Prompter } from './prompter.ts'
 
 /** Prints a plan's problems and warnings, except those in the commands' text about who can decrypt. */

@@ -5,7 +5,7 @@
  */
 import { randomBytes } from 'node:crypto'
 import { listText, type Refusal, type Result, refuse } from '../../core/base/index.ts'
-import { ownVotes } from '../office/voters/scale.ts'
+import { ownVotes } from '../office/reading/voters/scale.ts'
 import { personOf } from './entries/entry.ts'
 import { type Claims, type Listed, People } from './entries/people.ts'
 import { termsOf } from './entries/terms.ts'

@@ -7,8 +7,8 @@ import { join, parse } from 'node:path'
 import { concatAll, type Refusal, type Result, utf8 } from '../../core/base/index.ts'
 import { type Draft, writeAtomically, writeInPlace } from '../../node/file-system.ts'
 import { asCaller } from '../../node/home/owner.ts'
+import { readTextBytes } from './encodings/decode-text.ts'
 import { isFailure, OfficeError, ofFile } from './error.ts'
-import { readTextBytes } from './reading/text.ts'
 
 /**
  * Reads a file, and fails if it is larger than `bytesMax` bytes. If the file's size is known in advance,

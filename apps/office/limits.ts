@@ -170,3 +170,6 @@ export const FEW_VALUES_MAX = 12
 
 /** Maximum number of values of one column that a question offers. Clerks also write remarks among marks. */
 export const OFFERED_VALUES_MAX = 50
+
+/** Maximum length of an e-mail address (RFC 5321, 4.5.3.1.3). */
+export const ADDRESS_LENGTH_MAX = 254

@@ -5,7 +5,7 @@ import type { Counts } from '../../core/election/index.ts'
 /**
  * Encodes a value as JSON, with each bigint as a number. All bigints here are far below 2^53. A value with
  * the field `sheets` is written in ASCII, because one character that a shell or an editor recodes would make
- * all check numbers wrong (`letters/sheets.ts`).
+ * all check numbers wrong (`output/letters/sheets.ts`).
  */
 export function toJson(value: object): string {
   const json = JSON.stringify(value, (_, item: unknown) =>
@@ -109,4 +109,15 @@ export function count(number: number, noun: string): string {
 export function idText(networkId: Uint8Array): string {
   const groups = toHex(networkId).match(/.{4}/g) ?? []
   return [groups.slice(0, 8), groups.slice(8)].map((line) => line.join(' ')).join('\n')
+}
+
+export function durationText(ms: number): string {
+  const minutes = Math.round(ms / 60_000)
+  const parts = [
+    [Math.floor(minutes / 1440), 'day'],
+    [Math.floor(minutes / 60) % 24, 'hour'],
+    [minutes % 60, 'minute'],
+  ] as const
+  const shown = parts.filter(([amount]) => amount > 0).map(([amount, unit]) => count(amount, unit))
+  return shown.length === 0 ? 'less than a minute' : shown.join(' ')
 }

@@ -9,7 +9,7 @@ export function draftSchema({ checker, typeOf }: Compiler): Schema {
   return {
     $schema: 'http://json-schema.org/draft-07/schema#',
     title: 'A draft file of psephos',
-    ...schemas.of(typeOf('apps/office/drafts/file-types.ts', 'DraftFile')),
+    ...schemas.of(typeOf('apps/office/reading/drafts/file-types.ts', 'DraftFile')),
     definitions: schemas.definitions,
   }
 }

@@ -9,8 +9,8 @@
  */
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { exchangeDrafts } from '../../apps/office/drafts/exchange-drafts.ts'
-import { rollHash } from '../../apps/office/exchange/credentials.ts'
+import { exchangeDrafts } from '../../apps/office/reading/drafts/exchange-drafts.ts'
+import { rollHash } from '../../apps/office/register/rolls/exchange/credentials.ts'
 import { toHex } from '../../core/base/index.ts'
 import { GENERATOR, IDENTITY } from '../../core/crypto/index.ts'
 import { compareCredentials } from '../../core/election/index.ts'

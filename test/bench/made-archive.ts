@@ -7,8 +7,8 @@
 import { stat } from 'node:fs/promises'
 import { homedir } from 'node:os'
 import { join } from 'node:path'
-import { hintsPath } from '../../apps/office/audit/hints.ts'
 import { makePrivateDirectory, replaceFileBy } from '../../apps/office/files.ts'
+import { hintsPath } from '../../apps/office/reading/archives/hints.ts'
 import { concatAll, unwrap } from '../../core/base/index.ts'
 import {
   arithmetic,

@@ -15,8 +15,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, parse } from 'node:path'
 import { SaxesParser } from 'saxes'
-import { readList } from '../../apps/office/reading/read.ts'
-import type { Sheet } from '../../apps/office/reading/table.ts'
+import { readList } from '../../apps/office/reading/tables/read.ts'
+import type { Sheet } from '../../apps/office/reading/tables/table.ts'
 
 type Attributes = Readonly<Record<string, string>>
 

@@ -3,12 +3,12 @@
  * (`make-readings.ts`). An outcome has what decides an election, and no wording.
  */
 import { join } from 'node:path'
-import type { readPabulib } from '../../apps/office/budgets/read.ts'
-import type { readRankings } from '../../apps/office/counting/read.ts'
-import type { readList } from '../../apps/office/reading/read.ts'
-import type { readHolders } from '../../apps/office/voters/credentials-file.ts'
-import type { readEnrolments } from '../../apps/office/voters/enrolments-file.ts'
-import type { readVoterList } from '../../apps/office/voters/voter-list.ts'
+import type { readRankings } from '../../apps/office/reading/ballots/read.ts'
+import type { readPabulib } from '../../apps/office/reading/budgets/read.ts'
+import type { readList } from '../../apps/office/reading/tables/read.ts'
+import type { readVoterList } from '../../apps/office/reading/voters/voter-list.ts'
+import type { readHolders } from '../../apps/office/register/codes/credentials-file.ts'
+import type { readEnrolments } from '../../apps/office/register/codes/enrolments-file.ts'
 import type { Refusal, Result } from '../../core/base/index.ts'
 
 /** Returns the path of a JSON array of {@link Reading}, compressed with Brotli. */

@@ -13,7 +13,7 @@ import { paperStatus } from '../../apps/desk/model/paper/status.ts'
 import { dueTasks } from '../../apps/desk/model/tasks/index.ts'
 import { Work } from '../../apps/desk/model/work.ts'
 import { DeskFolder } from '../../apps/desk/store/folder.ts'
-import { vacanciesOf } from '../../apps/office/ending/succession.ts'
+import { vacanciesOf } from '../../apps/office/plans/ending/succession.ts'
 import { toHex } from '../../core/base/index.ts'
 import {
   type ChangeRequest,

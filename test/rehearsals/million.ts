@@ -6,7 +6,7 @@
 import { mkdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { AuditSummary } from '../../apps/office/audit/timed-audit.ts'
+import type { AuditSummary } from '../../apps/office/reading/archives/timed-audit.ts'
 import { send } from '../../apps/office/transact.ts'
 import { createUuid } from '../../core/election/index.ts'
 import type { ElectionRecord } from '../../core/ledger/index.ts'

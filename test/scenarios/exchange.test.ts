@@ -3,7 +3,7 @@
  * that die or cheat, and with an exchange that is abandoned.
  */
 import { strict as assert } from 'node:assert'
-import { exchangeDrafts } from '../../apps/office/drafts/exchange-drafts.ts'
+import { exchangeDrafts } from '../../apps/office/reading/drafts/exchange-drafts.ts'
 import { toHex, unwrap } from '../../core/base/index.ts'
 import {
   type AnyBallot,

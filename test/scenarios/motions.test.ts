@@ -1,6 +1,6 @@
 /** The trustees of a meeting's motions, if one of them is down or some homes were restored. */
 import { strict as assert } from 'node:assert'
-import { motionDraft } from '../../apps/office/meeting/drafts.ts'
+import { motionDraft } from '../../apps/office/plans/meeting/drafts.ts'
 import type { Proceedings } from '../../client/index.ts'
 import {
   type AccompaniedDraft,

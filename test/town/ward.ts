@@ -1,11 +1,11 @@
 /** Drafts the wards' elections, makes their codes, and casts ballots. Seeds share codes and ballots. */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
-import { newSpares } from '../../apps/office/spares/lines.ts'
-import { entriesOf, writeCodeSet } from '../../apps/office/voters/credentials.ts'
-import { pointsFor } from '../../apps/office/voters/issue.ts'
-import { readRoll } from '../../apps/office/voters/roll.ts'
-import type { Voter } from '../../apps/office/voters/voter-list.ts'
+import type { Voter } from '../../apps/office/reading/voters/voter-list.ts'
+import { entriesOf, writeCodeSet } from '../../apps/office/register/codes/credentials.ts'
+import { pointsFor } from '../../apps/office/register/codes/issue.ts'
+import { readRoll } from '../../apps/office/register/codes/roll.ts'
+import { newSpares } from '../../apps/office/register/codes/spares/lines.ts'
 import { toHex } from '../../core/base/index.ts'
 import {
   type AnyQuestion,

@@ -2,15 +2,15 @@
  * Implements `psephos audit FILE.bel`. This file imports as little as possible until the audit's threads have
  * started.
  */
-import { type AuditOptions, auditFile } from '../../office/audit/audit-file.ts'
-import { requireSound } from '../../office/audit/sound.ts'
+import { type AuditOptions, auditFile } from '../../office/output/report/audit-file.ts'
+import { requireSound } from '../../office/reading/archives/sound.ts'
 import type { Context } from '../context.ts'
 
 /** Audits a file; fails with `audit-failed` if a check fails. */
 export async function runAudit(file: string, options: AuditOptions, context: Context): Promise<void> {
   const audit = await auditFile(file, options, context)
   const { report, summary } = audit
-  const { auditText } = await import('../../office/audit/timed-audit.ts')
+  const { auditText } = await import('../../office/reading/archives/timed-audit.ts')
   const failed = report.checks.filter((check) => !check.ok)
   if (report.election !== '' || failed.length > 1) context.say(auditText(audit))
   context.end(summary)

@@ -16,14 +16,19 @@ import {
   provisionsOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { withFile } from '../../office/audit/file-source.ts'
-import { auditText } from '../../office/audit/timed-audit.ts'
-import { auditFailure, type VerifyOptions, verifyElection } from '../../office/audit/verify.ts'
-import { changedLines, courseFields } from '../../office/changes/course.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
 import { localTime } from '../../office/local-time.ts'
 import { warn } from '../../office/message.ts'
-import { type WholePoll, type WholeSeries, wholePoll, wholeSeries } from '../../office/records/series.ts'
+import { changedLines, courseFields } from '../../office/output/text/course.ts'
+import { withFile } from '../../office/reading/archives/file-source.ts'
+import { auditText } from '../../office/reading/archives/timed-audit.ts'
+import { auditFailure, type VerifyOptions, verifyElection } from '../../office/reading/archives/verify.ts'
+import {
+  type WholePoll,
+  type WholeSeries,
+  wholePoll,
+  wholeSeries,
+} from '../../office/reading/chain/series.ts'
 import { count, oneLine } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'

@@ -1,8 +1,8 @@
 /** Implements `psephos change cancel`, `closing` and `withdraw`. */
 
 import { usageError } from '../../office/error.ts'
-import { type NamedChange, planNamedChange } from '../../office/requests/by-name.ts'
-import { notesOf } from '../../office/requests/preview.ts'
+import { notesOf } from '../../office/output/text/request-preview.ts'
+import { type NamedChange, planNamedChange } from '../../office/plans/requests/by-name.ts'
 import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { release } from '../election/ending.ts'

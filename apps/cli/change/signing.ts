@@ -1,19 +1,19 @@
 /** The steps that all commands for requests share: show the requests, ask, sign, and report. */
 
 import type { CertifiedGenesis } from '../../../client/index.ts'
+import { OfficeError } from '../../office/error.ts'
+import type { Session } from '../../office/offices.ts'
+import { outcomeJson, outcomeLines } from '../../office/output/text/changes.ts'
+import { byElection, leftOutLines, previewLines } from '../../office/output/text/request-preview.ts'
+import type { Approved, Plan } from '../../office/plan.ts'
 import {
   type AnyPlan,
   isMade,
   requireInTime,
   settledOutcomes,
   signChange,
-} from '../../office/changes/plan.ts'
-import type { AnyStatus } from '../../office/changes/standing.ts'
-import { outcomeJson, outcomeLines } from '../../office/changes/text.ts'
-import { OfficeError } from '../../office/error.ts'
-import type { Session } from '../../office/offices.ts'
-import type { Approved, Plan } from '../../office/plan.ts'
-import { byElection, leftOutLines, previewLines } from '../../office/requests/preview.ts'
+} from '../../office/plans/changes/plan.ts'
+import type { AnyStatus } from '../../office/reading/chain/standing.ts'
 import { confirmPlan, warnOfProblems } from '../confirm.ts'
 import type { Context } from '../context.ts'
 

@@ -1,16 +1,16 @@
 /** Implements `psephos change successor`. */
 import { shell, toHex } from '../../../core/base/index.ts'
-import { changePlan } from '../../office/changes/plan.ts'
-import { readFamily } from '../../office/changes/scope.ts'
-import { consequenceLines } from '../../office/changes/text.ts'
+import { OfficeError, usageError } from '../../office/error.ts'
+import { nameOf } from '../../office/names.ts'
+import { consequenceLines } from '../../office/output/text/changes.ts'
+import { changePlan } from '../../office/plans/changes/plan.ts'
+import { readFamily } from '../../office/plans/changes/scope.ts'
 import {
   planSuccession,
   readDecisions,
   requireSuccessors,
   vacanciesOf,
-} from '../../office/ending/succession.ts'
-import { OfficeError, usageError } from '../../office/error.ts'
-import { nameOf } from '../../office/names.ts'
+} from '../../office/plans/ending/succession.ts'
 import { oneLine } from '../../office/text.ts'
 import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'

@@ -5,22 +5,27 @@ import { isRoster, isSeriesId, seriesIdIn } from '../../../core/ledger/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { textOf, warn } from '../../office/message.ts'
 import type { NetworkOptions } from '../../office/network.ts'
-import { type PapersRegisters, withPapersRegisters } from '../../office/series/people.ts'
-import { notePerson } from '../../office/spares/added.ts'
-import { type Decision, missedPapers, planVoterChange, unseenProblems } from '../../office/spares/plan.ts'
-import { entryText, mayHidePaperBallot } from '../../office/spares/words.ts'
-import { oneLine } from '../../office/text.ts'
-import { labelOf } from '../../office/voters/compare.ts'
-import { Directory, type Person, personKey } from '../../office/voters/directory.ts'
-import { cleanName, faultOfName, nameKey } from '../../office/voters/names.ts'
-import { scaleOf } from '../../office/voters/scale.ts'
-import { checkRegisters } from '../../office/voters/strike.ts'
+import { entryText, mayHidePaperBallot } from '../../office/output/text/code-change.ts'
+import {
+  type Decision,
+  missedPapers,
+  planVoterChange,
+  unseenProblems,
+} from '../../office/plans/voters/code-change.ts'
+import { checkRegisters } from '../../office/plans/voters/strike.ts'
+import { Directory, type Person, personKey } from '../../office/reading/voters/directory.ts'
+import { cleanName, faultOfName, nameKey } from '../../office/reading/voters/names.ts'
+import { scaleOf } from '../../office/reading/voters/scale.ts'
+import { weightIn } from '../../office/reading/voters/weights.ts'
+import { labelOf } from '../../office/register/codes/compare.ts'
+import { notePerson } from '../../office/register/codes/spares/added.ts'
 import {
   loadVoterRegister,
   type VoterChangeRow,
   type VoterRegister,
-} from '../../office/voters/voter-register.ts'
-import { weightIn } from '../../office/voters/weights.ts'
+} from '../../office/register/codes/voter-register.ts'
+import { type PapersRegisters, withPapersRegisters } from '../../office/register/rolls/series/people.ts'
+import { oneLine } from '../../office/text.ts'
 import { type OfficeOptions, withNetwork, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { confirmAndSign } from './signing.ts'

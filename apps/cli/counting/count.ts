@@ -1,17 +1,26 @@
 /** Implements `psephos count FILE... --method NAME`. */
 import { extname } from 'node:path'
-import { budgetText, budgetView } from '../../office/budgets/budget-text.ts'
-import { type BudgetOptions, countBudgetFile, isBudgetFile } from '../../office/budgets/count-budget.ts'
-import { countedPabulib } from '../../office/budgets/write.ts'
-import { type CountedFile, countFiles, type FileCount, sizeOf } from '../../office/counting/count-file.ts'
-import { countText, fileCountView } from '../../office/counting/count-text.ts'
-import { BALLOT_MAPPING, type BallotMapping, type MappedSheet } from '../../office/counting/mapping.ts'
-import type { CountOptions } from '../../office/counting/settings.ts'
-import { ballotsBlt, ballotsCsv } from '../../office/counting/write.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
-import { loadMapping, saveMapping } from '../../office/reading/mapping-file.ts'
-import { mappingTable } from '../../office/reading/mapping-table.ts'
+import { budgetText, budgetView } from '../../office/output/text/budget-text.ts'
+import {
+  type CountedFile,
+  countFiles,
+  type FileCount,
+  sizeOf,
+} from '../../office/reading/ballots/count-file.ts'
+import { countText, fileCountView } from '../../office/reading/ballots/count-text.ts'
+import { BALLOT_MAPPING, type BallotMapping, type MappedSheet } from '../../office/reading/ballots/mapping.ts'
+import type { CountOptions } from '../../office/reading/ballots/settings.ts'
+import { ballotsBlt, ballotsCsv } from '../../office/reading/ballots/write.ts'
+import {
+  type BudgetOptions,
+  countBudgetFile,
+  isBudgetFile,
+} from '../../office/reading/budgets/count-budget.ts'
+import { countedPabulib } from '../../office/reading/budgets/write.ts'
+import { loadMapping, saveMapping } from '../../office/reading/tables/mapping-file.ts'
+import { mappingTable } from '../../office/reading/tables/mapping-table.ts'
 import { count, oneLine } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 import type { Prompter } from '../prompter.ts'

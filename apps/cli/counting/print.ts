@@ -1,6 +1,6 @@
 /** Implements `psephos print FILE.bel --out ballots.html`. */
 import { BALLOTS_IN_FILE_MAX } from '../../office/limits.ts'
-import { type PrintOptions, printBallots } from '../../office/report/print-ballots.ts'
+import { type PrintOptions, printBallots } from '../../office/output/report/print-ballots.ts'
 import { count, oneLine } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 

@@ -4,7 +4,7 @@
  */
 
 import { Option } from 'commander'
-import { FIELDS } from '../../office/letters/fields.ts'
+import { FIELDS } from '../../office/output/letters/fields.ts'
 import { TABLE_FORMATS } from '../../office/table-format.ts'
 import { pairs } from '../../office/text.ts'
 import type { Command } from '../command.ts'

@@ -3,7 +3,7 @@ import { publicKeyOf } from '../../../core/crypto/index.ts'
 import { openKey, readKeyFile } from '../../../node/keys/keys.ts'
 import { isKeystore } from '../../../node/keys/keystore.ts'
 import type { SigningKey } from '../../office/offices.ts'
-import { isEncrypted, returnSecretsIn } from '../../office/voters/return-secret.ts'
+import { isEncrypted, returnSecretsIn } from '../../office/register/codes/return-secret.ts'
 import type { Prompter } from '../prompter.ts'
 
 export interface KeyOption {

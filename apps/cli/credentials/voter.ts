@@ -6,9 +6,9 @@ import { createCredential, createEnrolment, enrolmentTexts } from '../../../core
 import { systemRandom } from '../../../node/random.ts'
 import { usageError } from '../../office/error.ts'
 import { requireFree, writeNewFile } from '../../office/files.ts'
-import { requireUuid } from '../../office/voters/credentials.ts'
-import { enrolmentLine } from '../../office/voters/enrolments-file.ts'
-import { faultOfName } from '../../office/voters/names.ts'
+import { faultOfName } from '../../office/reading/voters/names.ts'
+import { requireUuid } from '../../office/register/codes/credentials.ts'
+import { enrolmentLine } from '../../office/register/codes/enrolments-file.ts'
 import type { Context } from '../context.ts'
 import type { LogInOptions } from './log-in.ts'
 

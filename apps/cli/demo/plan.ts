@@ -14,7 +14,7 @@ import {
   verifyAnyBallots,
 } from '../../../core/election/index.ts'
 import { createAnyBallot, createAnyElection } from '../../../core/election/internal.ts'
-import type { Choice } from '../../office/voters/random-choice.ts'
+import type { Choice } from '../../office/random-choice.ts'
 
 /**
  * The processor time, in milliseconds, to create one ballot, to verify one ballot, and to multiply one curve

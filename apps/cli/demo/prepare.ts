@@ -20,14 +20,14 @@ import {
   signTransaction,
 } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
-import { accompanied } from '../../office/drafts/translations.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import { writeNewFile } from '../../office/files.ts'
 import { loadPartyKey } from '../../office/offices.ts'
+import { publishRoll, signRoll } from '../../office/plans/rolls/roll-transactions.ts'
+import { accompanied } from '../../office/reading/drafts/translations.ts'
+import { type IssuedCredential, issueCredentials } from '../../office/register/codes/credentials.ts'
+import { readRoll } from '../../office/register/codes/roll.ts'
 import { sendAndWait } from '../../office/transact.ts'
-import { type IssuedCredential, issueCredentials } from '../../office/voters/credentials.ts'
-import { readRoll } from '../../office/voters/roll.ts'
-import { publishRoll, signRoll } from '../../office/voters/roll-transactions.ts'
 import { measureBallot, planTimes } from './plan.ts'
 import { isTransient, STEP_TIMEOUT_S, type Stage, seconds, withRetries } from './stage.ts'
 

@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { ok, type Refusal, type Result, refuse } from '../../../core/base/index.ts'
 import { type AnyQuestion, isNumbers } from '../../../core/election/index.ts'
 import type { Rules } from '../../../core/election/rules/index.ts'
-import { readRuled } from '../../office/drafts/rules.ts'
+import { readRuled } from '../../office/reading/drafts/rules.ts'
 
 export interface DemoElection {
   readonly name: string

@@ -29,8 +29,8 @@ import {
 import { systemRandom } from '../../../node/random.ts'
 import { OfficeError } from '../../office/error.ts'
 import { loadPartyKey } from '../../office/offices.ts'
+import type { IssuedCredential } from '../../office/register/codes/credentials.ts'
 import { send } from '../../office/transact.ts'
-import type { IssuedCredential } from '../../office/voters/credentials.ts'
 import { pause, STEP_TIMEOUT_S, type Stage, seconds, withRetries } from './stage.ts'
 
 export interface Voting {

@@ -4,14 +4,14 @@ import { reconciliationOf } from '../../../client/index.ts'
 import { isoTime, present, shell } from '../../../core/base/index.ts'
 import { type ElectionRecord, isRoster } from '../../../core/ledger/index.ts'
 import type { Session } from '../../office/offices.ts'
-import { resultFields } from '../../office/records/result-text.ts'
+import { notesOf } from '../../office/output/text/request-preview.ts'
+import { resultFields } from '../../office/output/text/result-text.ts'
 import {
   type NamedDeclaration,
   type NamedRelease,
   planNamedDeclaration,
   planNamedRelease,
-} from '../../office/requests/by-name.ts'
-import { notesOf } from '../../office/requests/preview.ts'
+} from '../../office/plans/requests/by-name.ts'
 import { confirmAndSign, leftOutJson } from '../change/signing.ts'
 import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'

@@ -1,8 +1,9 @@
 /** `psephos election files`: saves an election's logo, pictures and documents, and shows its statements. */
-import { fetchPublished, savePublished } from '../../office/appearance/published.ts'
-import { profileLines } from '../../office/appearance/text.ts'
+
 import { requireFree } from '../../office/files.ts'
 import type { NetworkOptions } from '../../office/network.ts'
+import { fetchPublished, savePublished } from '../../office/reading/drafts/appearance/published.ts'
+import { profileLines } from '../../office/reading/drafts/appearance/text.ts'
 import { oneLine } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'

@@ -2,25 +2,25 @@
 
 import { dirname } from 'node:path'
 import type { CertifiedElection } from '../../../client/index.ts'
-import { loadDraftFiles } from '../../office/appearance/load.ts'
-import { timeZoneOf } from '../../office/drafts/draft-file.ts'
-import { type PublicationPlan, planPublication } from '../../office/drafts/plan.ts'
-import { planLines, planWarnings } from '../../office/drafts/plan-text.ts'
+import { ofFile } from '../../office/error.ts'
+import { readBytesAs } from '../../office/files.ts'
+import { DRAFT_BYTES_MAX } from '../../office/limits.ts'
+import { machineTimeZone } from '../../office/local-time.ts'
+import { planLines, planWarnings } from '../../office/output/text/publication.ts'
+import { type PublicationPlan, planPublication } from '../../office/plans/drafts/plan.ts'
 import {
   keepTranslations,
   planContextOf,
   requireUnusedUuid,
   signPublication,
-} from '../../office/drafts/publish.ts'
-import { ofFile } from '../../office/error.ts'
-import { readBytesAs } from '../../office/files.ts'
-import { DRAFT_BYTES_MAX } from '../../office/limits.ts'
-import { machineTimeZone } from '../../office/local-time.ts'
-import { readStructured } from '../../office/reading/structured.ts'
+} from '../../office/plans/drafts/publish.ts'
+import { loadDraftFiles } from '../../office/reading/drafts/appearance/load.ts'
+import { timeZoneOf } from '../../office/reading/drafts/draft-file.ts'
+import { readStructured } from '../../office/reading/tables/structured.ts'
+import type { VoterFileOptions } from '../../office/reading/voters/voters-in.ts'
+import { warnOfWeights } from '../../office/register/codes/roll.ts'
+import type { WeightReport } from '../../office/register/codes/weight-report.ts'
 import { oneLine } from '../../office/text.ts'
-import { warnOfWeights } from '../../office/voters/roll.ts'
-import type { VoterFileOptions } from '../../office/voters/voters-in.ts'
-import type { WeightReport } from '../../office/voters/weight-report.ts'
 import { requireApproval, warnOfProblems } from '../confirm.ts'
 import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'

@@ -24,26 +24,31 @@ import {
   isSeriesId,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { changedFields, changedLines, courseFields, statusText } from '../../office/changes/course.ts'
-import { electionsOf } from '../../office/changes/scope.ts'
 import { isFailure, OfficeError, orFail } from '../../office/error.ts'
-import { organiserField } from '../../office/letters/organiser.ts'
-import { sheetsField } from '../../office/letters/sheets.ts'
 import type { NetworkOptions } from '../../office/network.ts'
-import { custodyText } from '../../office/records/custody.ts'
-import { ballotsText, electionJson, electionText, whyNoResult } from '../../office/records/election-text.ts'
-import { paperText, paperView } from '../../office/records/paper-text.ts'
+import { organiserField } from '../../office/output/letters/organiser.ts'
+import { sheetsField } from '../../office/output/letters/sheets.ts'
+import { resultFileOf, type SaveOptions, saveResult } from '../../office/output/results/result-file.ts'
+import { changedFields, changedLines, courseFields } from '../../office/output/text/course.ts'
+import {
+  ballotsText,
+  electionJson,
+  electionText,
+  whyNoResult,
+} from '../../office/output/text/election-text.ts'
+import { paperText, paperView } from '../../office/output/text/paper-text.ts'
 import {
   pollJson,
-  pollOf,
   pollResultJson,
   pollResultText,
-  pollsAmong,
   pollText,
   talliedFigures,
-} from '../../office/records/poll-text.ts'
-import { resultFileOf, type SaveOptions, saveResult } from '../../office/records/result-file.ts'
-import { resultFields, resultText } from '../../office/records/result-text.ts'
+} from '../../office/output/text/poll-text.ts'
+import { resultFields, resultText } from '../../office/output/text/result-text.ts'
+import { electionsOf } from '../../office/plans/changes/scope.ts'
+import { custodyText } from '../../office/plans/drafts/custody.ts'
+import { pollOf, pollsAmong } from '../../office/reading/chain/polls.ts'
+import { statusText } from '../../office/reading/chain/standing.ts'
 import { oneLine, table, toIntegers } from '../../office/text.ts'
 import { declareAdvice } from '../advice.ts'
 import { withNetwork } from '../connect.ts'

@@ -9,7 +9,7 @@ import { type TrialLogIn, tryLogIn } from '../../enrolment/trial-log-in.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
 import { requireFree } from '../../office/files.ts'
 import { localTime } from '../../office/local-time.ts'
-import { readTime } from '../../office/reading/times.ts'
+import { readTime } from '../../office/reading/tables/times.ts'
 import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 

@@ -10,9 +10,9 @@ import {
   statusOf,
   vacantSeatsAt,
 } from '../../../core/ledger/index.ts'
-import { electionName } from '../../office/changes/requests.ts'
 import { OfficeError, orFail } from '../../office/error.ts'
 import type { Connection } from '../../office/network.ts'
+import { electionName } from '../../office/plans/changes/requests.ts'
 import { versionIn } from '../../office/risks.ts'
 import type { Context } from '../context.ts'
 import { type GovernanceState, overtakenLines } from './decisions.ts'

@@ -18,9 +18,9 @@ import {
   transactionId,
 } from '../../../core/ledger/index.ts'
 import { OfficeError, orFail, usageError } from '../../office/error.ts'
-import { checkAge } from '../../office/founding/founding.ts'
 import type { Connection } from '../../office/network.ts'
 import type { SigningKey } from '../../office/offices.ts'
+import { checkAge } from '../../office/plans/founding/founding.ts'
 import { versionIn } from '../../office/risks.ts'
 import type { Context } from '../context.ts'
 import { readCard } from '../founding/genesis.ts'

@@ -9,7 +9,7 @@ import { createAnyBallot } from '../../../core/election/internal.ts'
 import { decodeRecord, electionOf, encodeTransaction } from '../../../core/ledger/index.ts'
 import type { OfferedTransaction } from '../../../network/index.ts'
 import { systemRandom } from '../../../node/random.ts'
-import { randomChoice } from '../../office/voters/random-choice.ts'
+import { randomChoice } from '../../office/random-choice.ts'
 
 export type Order = readonly string[]
 /**

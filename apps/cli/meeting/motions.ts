@@ -19,9 +19,13 @@ import {
   supportersOf,
   type WithCompanion,
 } from '../../../core/ledger/index.ts'
-import { answerLines, quorumPreview, rulePreview, ruleText } from '../../office/drafts/preview.ts'
 import { usageError } from '../../office/error.ts'
 import { readText } from '../../office/files.ts'
+import type { NetworkOptions } from '../../office/network.ts'
+import type { Session } from '../../office/offices.ts'
+import { resultFields, resultText } from '../../office/output/text/result-text.ts'
+import { approve, hashOfPlan } from '../../office/plan.ts'
+import { answerLines, quorumPreview, rulePreview, ruleText } from '../../office/plans/drafts/preview.ts'
 import {
   type MotionAct,
   type MotionPlan,
@@ -31,14 +35,10 @@ import {
   requestsFor,
   signMotion,
   signWording,
-} from '../../office/meeting/acts.ts'
-import { motionDraft, type Wording } from '../../office/meeting/drafts.ts'
-import { MOTIONS_BYTES_MAX } from '../../office/meeting/limits.ts'
-import { motionRoll, motionRollsIn } from '../../office/meeting/rolls.ts'
-import type { NetworkOptions } from '../../office/network.ts'
-import type { Session } from '../../office/offices.ts'
-import { approve, hashOfPlan } from '../../office/plan.ts'
-import { resultFields, resultText } from '../../office/records/result-text.ts'
+} from '../../office/plans/meeting/acts.ts'
+import { motionDraft, type Wording } from '../../office/plans/meeting/drafts.ts'
+import { MOTIONS_BYTES_MAX } from '../../office/plans/meeting/limits.ts'
+import { motionRoll, motionRollsIn } from '../../office/plans/meeting/rolls.ts'
 import { count, oneLine, table } from '../../office/text.ts'
 import { requireApproval } from '../confirm.ts'
 import { type OfficeOptions, withNetwork, withOffice } from '../connect.ts'

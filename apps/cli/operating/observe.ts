@@ -16,11 +16,11 @@ import {
 import { MAX_PEER_ADDRESSES } from '../../../node/home/limits.ts'
 import type { AskPassphrase } from '../../../node/keys/keys.ts'
 import { systemRandom } from '../../../node/random.ts'
-import { giveCheckpoint } from '../../office/checkpoint.ts'
 import { OfficeError, ofFile, usageError } from '../../office/error.ts'
 import { readInput } from '../../office/files.ts'
 import { GENESIS_BYTES_MAX } from '../../office/limits.ts'
 import { trustOf } from '../../office/network.ts'
+import { giveCheckpoint } from '../../office/plans/founding/checkpoint.ts'
 import type { Context } from '../context.ts'
 import { everywhere, freePorts } from '../ports.ts'
 

@@ -2,9 +2,14 @@
 
 import { fromHex } from '../../../core/base/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import { checkServer, contradictions, type ServerReport, serverAddress } from '../../office/pages/check.ts'
-import { withCheckpointsCompared } from '../../office/pages/checkpoints.ts'
-import { ownRelease } from '../../office/pages/release.ts'
+import {
+  checkServer,
+  contradictions,
+  type ServerReport,
+  serverAddress,
+} from '../../office/output/pages/check.ts'
+import { withCheckpointsCompared } from '../../office/output/pages/checkpoints.ts'
+import { ownRelease } from '../../office/output/pages/release.ts'
 import { slowProgress } from '../../office/reporter.ts'
 import { count, idText, indent } from '../../office/text.ts'
 import type { Context } from '../context.ts'

@@ -1,7 +1,7 @@
 /** `psephos pages export DIR`: writes the web pages to a directory, so that any web server can serve them. */
 import { resolve } from 'node:path'
 import { shell } from '../../../core/base/index.ts'
-import { type ExportOptions, exportPages, planExport } from '../../office/pages/export.ts'
+import { type ExportOptions, exportPages, planExport } from '../../office/output/pages/export.ts'
 import { count } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 

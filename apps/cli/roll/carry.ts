@@ -1,9 +1,14 @@
 /** Implements `psephos roll carry`. */
-import { electionName } from '../../office/changes/requests.ts'
-import { noteCarried } from '../../office/ending/carried-notes.ts'
-import { type CarriedStrikes, paperVotersOf } from '../../office/spares/carried-strikes.ts'
+import { electionName } from '../../office/plans/changes/requests.ts'
+import { noteCarried } from '../../office/plans/ending/carried-notes.ts'
+import { type CarriedStrikes, paperVotersOf } from '../../office/plans/voters/carried-strikes.ts'
+import {
+  checkRegisters,
+  planStrikes,
+  requireAllStruck,
+  signStrikes,
+} from '../../office/plans/voters/strike.ts'
 import { oneLine } from '../../office/text.ts'
-import { checkRegisters, planStrikes, requireAllStruck, signStrikes } from '../../office/voters/strike.ts'
 import { requireAgreement } from '../change/signing.ts'
 import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'

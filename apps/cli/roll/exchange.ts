@@ -3,9 +3,9 @@
  * `roll.json`.
  */
 import { shell, toHex } from '../../../core/base/index.ts'
-import { sizesText, sizesView } from '../../office/exchange/credentials.ts'
-import { type ExchangeRollOptions, writeExchangedRoll } from '../../office/exchange/roll.ts'
 import type { NetworkOptions } from '../../office/network.ts'
+import { sizesText, sizesView } from '../../office/register/rolls/exchange/credentials.ts'
+import { type ExchangeRollOptions, writeExchangedRoll } from '../../office/register/rolls/exchange/roll.ts'
 import { table } from '../../office/text.ts'
 import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'

@@ -1,13 +1,13 @@
 /** Settles which rows of a polling station's list are meant, before any voter is struck off. */
 import { OfficeError } from '../../office/error.ts'
 import { problemLine } from '../../office/problem.ts'
+import type { Layout } from '../../office/reading/voters/layout.ts'
+import type { MappingOptions } from '../../office/reading/voters/mapping.ts'
+import { openColumnDoubt, openColumns, type ValueColumn } from '../../office/reading/voters/open-columns.ts'
+import { columnsText } from '../../office/reading/voters/proposal/doubt.ts'
+import { valueKey } from '../../office/reading/voters/values.ts'
+import { mapVoters } from '../../office/reading/voters/voter-list.ts'
 import { oneLine, table } from '../../office/text.ts'
-import type { Layout } from '../../office/voters/layout.ts'
-import type { MappingOptions } from '../../office/voters/mapping.ts'
-import { openColumnDoubt, openColumns, type ValueColumn } from '../../office/voters/open-columns.ts'
-import { columnsText } from '../../office/voters/proposal/doubt.ts'
-import { valueKey } from '../../office/voters/values.ts'
-import { mapVoters } from '../../office/voters/voter-list.ts'
 import type { Context } from '../context.ts'
 
 type Asker = Pick<Context, 'ask' | 'progress'>

@@ -6,15 +6,11 @@ import { shell, toHex } from '../../../core/base/index.ts'
 import { isSeriesId } from '../../../core/ledger/index.ts'
 import { keepHeapSmall } from '../../../node/garbage.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
-import { isReserveWithPaper } from '../../office/exchange/compare.ts'
 import { namesOf } from '../../office/names.ts'
 import type { NetworkOptions } from '../../office/network.ts'
 import { type Approved, approve, hashOfPlan } from '../../office/plan.ts'
-import { custodyText } from '../../office/records/custody.ts'
-import { fetchPapers } from '../../office/series/papers.ts'
-import { count } from '../../office/text.ts'
-import { awaitsReturnKey } from '../../office/voters/return-key.ts'
-import { readRoll, withoutSpares } from '../../office/voters/roll.ts'
+import { custodyText } from '../../office/plans/drafts/custody.ts'
+import { awaitsReturnKey } from '../../office/plans/rolls/return-key.ts'
 import {
   type CheckedRoll,
   checkRoll,
@@ -22,8 +18,12 @@ import {
   type RollInput,
   type RollPlan,
   signRolls,
-} from '../../office/voters/roll-signing.ts'
-import { standingOf } from '../../office/voters/roll-transactions.ts'
+} from '../../office/plans/rolls/roll-signing.ts'
+import { standingOf } from '../../office/plans/rolls/roll-transactions.ts'
+import { fetchPapers } from '../../office/reading/chain/papers.ts'
+import { readRoll, withoutSpares } from '../../office/register/codes/roll.ts'
+import { isReserveWithPaper } from '../../office/register/rolls/exchange/compare.ts'
+import { count } from '../../office/text.ts'
 import { completed } from '../advice.ts'
 import { warnOfProblems } from '../confirm.ts'
 import { type OfficeOptions, withNetwork, withOffice } from '../connect.ts'

@@ -10,23 +10,11 @@ import {
   MIN_BATCH_TICKETS,
   undecidedStrikes,
 } from '../../../core/ledger/index.ts'
-import { consequenceLines } from '../../office/changes/text.ts'
 import { OfficeError } from '../../office/error.ts'
 import { warn } from '../../office/message.ts'
 import type { Session } from '../../office/offices.ts'
-import { rankingsText, votersAre } from '../../office/records/paper-text.ts'
-import { withPapersRegisters } from '../../office/series/people.ts'
-import { type Added, hasAdditions, singleRegister } from '../../office/spares/added.ts'
-import { oneLine, table } from '../../office/text.ts'
-import {
-  type PaperOptions,
-  type PaperVoter,
-  readPaperVoters,
-  scannedVoters,
-} from '../../office/voters/paper-voters.ts'
-import { requireUnbrokenSeal } from '../../office/voters/register.ts'
-import { statedScale } from '../../office/voters/scale.ts'
-import { readScans } from '../../office/voters/scans.ts'
+import { consequenceLines } from '../../office/output/text/changes.ts'
+import { rankingsText, votersAre } from '../../office/output/text/paper-text.ts'
 import {
   answerFor,
   checkRegisters,
@@ -36,11 +24,27 @@ import {
   type StrikePlan,
   type Struck,
   signStrikes,
-} from '../../office/voters/strike.ts'
-import { planUnstrike } from '../../office/voters/unstrike.ts'
-import { withoutUnusedRegisters } from '../../office/voters/unused-registers.ts'
-import { type BallotBox, credentialIn, loadVoterRegister } from '../../office/voters/voter-register.ts'
-import type { VoterFileOptions } from '../../office/voters/voters-in.ts'
+} from '../../office/plans/voters/strike.ts'
+import { planUnstrike } from '../../office/plans/voters/unstrike.ts'
+import { statedScale } from '../../office/reading/voters/scale.ts'
+import type { VoterFileOptions } from '../../office/reading/voters/voters-in.ts'
+import { requireUnbrokenSeal } from '../../office/register/codes/register.ts'
+import { type Added, hasAdditions, singleRegister } from '../../office/register/codes/spares/added.ts'
+import {
+  type BallotBox,
+  credentialIn,
+  loadVoterRegister,
+} from '../../office/register/codes/voter-register.ts'
+import { withPapersRegisters } from '../../office/register/rolls/series/people.ts'
+import { withoutUnusedRegisters } from '../../office/register/rolls/unused-registers.ts'
+import {
+  type PaperOptions,
+  type PaperVoter,
+  readPaperVoters,
+  scannedVoters,
+} from '../../office/register/turnout/paper-voters.ts'
+import { readScans } from '../../office/register/turnout/scans.ts'
+import { oneLine, table } from '../../office/text.ts'
 import { confirmAndSign, requireAgreement } from '../change/signing.ts'
 import { requireNameless } from '../change/voters.ts'
 import { confirmPlan } from '../confirm.ts'

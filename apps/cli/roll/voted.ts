@@ -5,11 +5,11 @@
  * names added voters only if `register-added.json` has been copied beside the corrected paper's register.
  */
 
-import { writeCastList } from '../../office/mail/cast.ts'
 import { warn } from '../../office/message.ts'
 import type { NetworkOptions } from '../../office/network.ts'
-import { type AttendanceOptions, writeAttendance } from '../../office/voters/attendance.ts'
-import { checkRegisters } from '../../office/voters/strike.ts'
+import { writeCastList } from '../../office/output/mail/cast.ts'
+import { checkRegisters } from '../../office/plans/voters/strike.ts'
+import { type AttendanceOptions, writeAttendance } from '../../office/register/turnout/attendance.ts'
 import { withNetwork, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 

@@ -1,6 +1,6 @@
 /** Asks for a missing option at the terminal. Without a terminal, the error names the option. */
 import { OfficeError, usageError } from '../../office/error.ts'
-import { type Mismatch, mismatchOf } from '../../office/founding/dictation.ts'
+import { type Mismatch, mismatchOf } from '../../office/plans/founding/dictation.ts'
 import { indent, pairs } from '../../office/text.ts'
 import type { Context } from '../context.ts'
 

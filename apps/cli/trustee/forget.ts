@@ -11,10 +11,15 @@ import { trusteePublicKey } from '../../../node/keys/trustee-secrets.ts'
 import { nodeError } from '../../../node/lifetime.ts'
 import { type Database, openLevelDatabase } from '../../../storage/index.ts'
 import { OfficeError, usageError } from '../../office/error.ts'
-import { type ChainView, viewOfDatabase, viewOfPeers } from '../../office/trustee/chain-view.ts'
-import { type BackupPlace, beginMonthKeys, forget, withStoppedHome } from '../../office/trustee/forget.ts'
-import { type ForgetPlan, planForgetting } from '../../office/trustee/forget-plan.ts'
-import { requireSeed } from '../../office/trustee/trustee-home.ts'
+import { type ChainView, viewOfDatabase, viewOfPeers } from '../../office/plans/trustee/chain-view.ts'
+import {
+  type BackupPlace,
+  beginMonthKeys,
+  forget,
+  withStoppedHome,
+} from '../../office/plans/trustee/forget.ts'
+import { type ForgetPlan, planForgetting } from '../../office/plans/trustee/forget-plan.ts'
+import { requireSeed } from '../../office/plans/trustee/trustee-home.ts'
 import { withNetwork } from '../connect.ts'
 import type { Answers, Context } from '../context.ts'
 import { newPassphrase, requireOneStdin } from '../passphrase.ts'

@@ -6,11 +6,11 @@ import type { Protection } from '../../../node/keys/keystore.ts'
 import { MAX_KEY_FILE_BYTES } from '../../../node/keys/limits.ts'
 import { decodeBackup, openBackup, type TrusteeBackup } from '../../../node/keys/trustee-backup.ts'
 import { monthText, splitTrusteeKeys } from '../../../node/keys/trustee-months.ts'
-import { giveCheckpoint, presentIdLines } from '../../office/checkpoint.ts'
 import { OfficeError, ofFile, usageError } from '../../office/error.ts'
 import { readInput, writeNewFile } from '../../office/files.ts'
 import { GENESIS_BYTES_MAX } from '../../office/limits.ts'
 import { readTrust } from '../../office/network.ts'
+import { giveCheckpoint, presentIdLines } from '../../office/plans/founding/checkpoint.ts'
 import {
   backupTrustee,
   createTrusteeHome,
@@ -18,7 +18,7 @@ import {
   type RestorePlace,
   requirePassphraseOf,
   restoreTrustee,
-} from '../../office/trustee/trustee-home.ts'
+} from '../../office/plans/trustee/trustee-home.ts'
 import type { Answers, Context } from '../context.ts'
 import type { Passage } from '../layout/layout.ts'
 import {

@@ -7,9 +7,9 @@ import { chosenIn, methodOf, type QuestionMethod, shownQuestion } from '../../..
 import { amountText, ENGLISH_RULES } from '../../../client/rules/index.ts'
 import { type AnyQuestion, isLists, isNumbers, type NumbersQuestion } from '../../../core/election/index.ts'
 import { type BudgetRule, costOf, type QuestionRule, type Rules } from '../../../core/election/rules/index.ts'
-import { profileLines } from '../../office/appearance/text.ts'
-import { rulePreview, ruleText, tieLines, withCosts } from '../../office/drafts/preview.ts'
 import { OfficeError } from '../../office/error.ts'
+import { rulePreview, ruleText, tieLines, withCosts } from '../../office/plans/drafts/preview.ts'
+import { profileLines } from '../../office/reading/drafts/appearance/text.ts'
 import { oneLine } from '../../office/text.ts'
 import type { Context, Terminal } from '../context.ts'
 import {

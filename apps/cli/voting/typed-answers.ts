@@ -5,9 +5,9 @@
 import { arePositions, gradeLabels, labelled, letterAt } from '../../../client/counting/index.ts'
 import type { QuestionMethod } from '../../../client/index.ts'
 import type { ListsQuestion, Question } from '../../../core/election/index.ts'
-import { namesOn } from '../../office/drafts/labels.ts'
-import { ruleText } from '../../office/drafts/preview.ts'
-import { nameKey } from '../../office/voters/names.ts'
+import { ruleText } from '../../office/plans/drafts/preview.ts'
+import { namesOn } from '../../office/reading/drafts/labels.ts'
+import { nameKey } from '../../office/reading/voters/names.ts'
 
 export type Choice = readonly number[]
 

@@ -13,15 +13,15 @@ import {
   MAX_STATEMENT_LENGTH,
 } from '../../../core/election/rules/index.ts'
 import { type Genesis, MAX_ELECTORATES, pollFault } from '../../../core/ledger/index.ts'
-import { contentIn } from '../../office/drafts/draft-file.ts'
-import { readTrustees } from '../../office/drafts/draft-trustees.ts'
-import { repeatedIn } from '../../office/drafts/labels.ts'
-import { collected, type DraftField } from '../../office/drafts/problems.ts'
-import { checkWithoutLetters } from '../../office/drafts/provisions.ts'
-import { faultOfQuestions, trusteesFault } from '../../office/drafts/return-codes.ts'
-import { isVacancy } from '../../office/founding/vacancy.ts'
 import type { Problem } from '../../office/problem.ts'
-import { nameKey } from '../../office/voters/names.ts'
+import { contentIn } from '../../office/reading/drafts/draft-file.ts'
+import { readTrustees } from '../../office/reading/drafts/draft-trustees.ts'
+import { repeatedIn } from '../../office/reading/drafts/labels.ts'
+import { collected, type DraftField } from '../../office/reading/drafts/problems.ts'
+import { checkWithoutLetters } from '../../office/reading/drafts/provisions.ts'
+import { faultOfQuestions, trusteesFault } from '../../office/reading/drafts/return-codes.ts'
+import { isVacancy } from '../../office/reading/drafts/vacancy.ts'
+import { nameKey } from '../../office/reading/voters/names.ts'
 import { LEAST_BALLOTS } from '../limits.ts'
 import {
   accessOf,

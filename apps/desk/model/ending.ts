@@ -1,9 +1,9 @@
 /** Reads what the last tasks of an election depend on: its poll, its ties, and the seats that lack a holder. */
 import { haveSameQuestions } from '../../../client/index.ts'
 import { type ElectionRecord, pollIdIn, seriesIdIn, statusOf } from '../../../core/ledger/index.ts'
-import { type Family, readFamily } from '../../office/changes/scope.ts'
-import { contestsOf } from '../../office/ending/declaration.ts'
-import type { Decisions } from '../../office/ending/succession.ts'
+import { type Family, readFamily } from '../../office/plans/changes/scope.ts'
+import { contestsOf } from '../../office/plans/ending/declaration.ts'
+import type { Decisions } from '../../office/plans/ending/succession.ts'
 import { versionIn } from '../../office/risks.ts'
 import type { Desk } from './desk.ts'
 import { originalsOf, type Published } from './members.ts'

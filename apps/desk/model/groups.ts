@@ -5,7 +5,7 @@
  */
 
 import { isSeriesId } from '../../../core/ledger/index.ts'
-import type { PublicationPlan } from '../../office/drafts/plan.ts'
+import type { PublicationPlan } from '../../office/plans/drafts/plan.ts'
 import { keepProofreader, proofreaderOf } from '../store/checks.ts'
 import type { DraftContent } from '../store/draft.ts'
 import { ElectionFolder } from '../store/election.ts'

@@ -4,8 +4,8 @@
  */
 import { join } from 'node:path'
 import { lastRead } from '../../office/last-read.ts'
-import { type LettersOptions, type ReadyLetters, readLetters } from '../../office/letters/letters.ts'
-import { credentialsIn } from '../../office/voters/credentials-file.ts'
+import { type LettersOptions, type ReadyLetters, readLetters } from '../../office/output/letters/letters.ts'
+import { credentialsIn } from '../../office/register/codes/credentials-file.ts'
 
 /** How long the letters stay in memory after their last use. This is enough time to print one batch. */
 const KEPT_MS = 60_000

@@ -8,18 +8,18 @@ import { equalBytes, toHex } from '../../../core/base/index.ts'
 import { administratorOf, registrarsOf } from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
 import { readText } from '../../office/files.ts'
-import type { Wording } from '../../office/meeting/drafts.ts'
-import { MOTIONS_BYTES_MAX } from '../../office/meeting/limits.ts'
+import type { SigningKey } from '../../office/offices.ts'
+import type { Wording } from '../../office/plans/meeting/drafts.ts'
+import { MOTIONS_BYTES_MAX } from '../../office/plans/meeting/limits.ts'
 import {
   acceptedRoll,
   type MotionRolls,
   motionRoll,
   motionRollsIn,
   motionsText,
-} from '../../office/meeting/rolls.ts'
-import type { SigningKey } from '../../office/offices.ts'
-import { credentialsIn } from '../../office/voters/credentials-file.ts'
-import type { RollFile } from '../../office/voters/roll.ts'
+} from '../../office/plans/meeting/rolls.ts'
+import { credentialsIn } from '../../office/register/codes/credentials-file.ts'
+import type { RollFile } from '../../office/register/codes/roll.ts'
 import { UNLOCKED_MS } from '../limits.ts'
 import { ElectionFolder } from '../store/election.ts'
 import type { DeskFolder } from '../store/folder.ts'

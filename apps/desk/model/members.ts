@@ -18,7 +18,7 @@ import {
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import { type CertifiedPapers, papersIn } from '../../office/series/papers.ts'
+import { type CertifiedPapers, papersIn } from '../../office/reading/chain/papers.ts'
 import type { ElectionFolder } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
 import { JsonFile } from '../store/json-file.ts'

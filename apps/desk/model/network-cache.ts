@@ -20,10 +20,10 @@ import {
 } from '../../../client/index.ts'
 import { type Refusal, reasonOf, toHex } from '../../../core/base/index.ts'
 import type { ElectionRecord, ElectionSummary, Genesis } from '../../../core/ledger/index.ts'
-import { electionsOf } from '../../office/changes/scope.ts'
-import { hasOtherValidators, newerCheckpoint } from '../../office/checkpoint.ts'
 import { foundersOf } from '../../office/names.ts'
 import { type Connection, openClient, withClient } from '../../office/network.ts'
+import { electionsOf } from '../../office/plans/changes/scope.ts'
+import { hasOtherValidators, newerCheckpoint } from '../../office/plans/founding/checkpoint.ts'
 import type { Reporter } from '../../office/reporter.ts'
 import {
   MEETING_FRESH_MS,

@@ -15,10 +15,10 @@ import {
   type WithCompanion,
 } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
-import { vacanciesOf } from '../../office/ending/succession.ts'
 import { LETTERS_IN_FILE_MAX } from '../../office/limits.ts'
 import { canShowTimesIn, machineTimeZone } from '../../office/local-time.ts'
-import { readTime } from '../../office/reading/times.ts'
+import { vacanciesOf } from '../../office/plans/ending/succession.ts'
+import { readTime } from '../../office/reading/tables/times.ts'
 import { afterwardsFile, isPutAway, isRecounted, placesLeft } from '../store/afterwards.ts'
 import { attendanceUntil } from '../store/attendance.ts'
 import { isTried } from '../store/checks.ts'

@@ -11,21 +11,21 @@ import {
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { exists } from '../../../node/home/home.ts'
-import { requestId } from '../../office/changes/standing.ts'
-import { changesMaker } from '../../office/drafts/copy.ts'
 import { OfficeError } from '../../office/error.ts'
 import { lastRead } from '../../office/last-read.ts'
-import { paperOf } from '../../office/series/papers.ts'
-import type { Paper, Registers } from '../../office/spares/added.ts'
-import { type CopyOptions, keepsCodes } from '../../office/spares/copy.ts'
-import { ADDED_FILE } from '../../office/spares/lines.ts'
-import { labelOf } from '../../office/voters/compare.ts'
-import { registersIn } from '../../office/voters/forget.ts'
+import { paperOf } from '../../office/reading/chain/papers.ts'
+import { requestId } from '../../office/reading/chain/standing.ts'
+import { changesMaker } from '../../office/reading/drafts/copy.ts'
+import { labelOf } from '../../office/register/codes/compare.ts'
+import { registersIn } from '../../office/register/codes/forget.ts'
+import type { Paper, Registers } from '../../office/register/codes/spares/added.ts'
+import { type CopyOptions, keepsCodes } from '../../office/register/codes/spares/copy.ts'
+import { ADDED_FILE } from '../../office/register/codes/spares/lines.ts'
 import {
   loadVoterRegister,
   type VoterChangeRow,
   type VoterRegister,
-} from '../../office/voters/voter-register.ts'
+} from '../../office/register/codes/voter-register.ts'
 import { type ElectionFolder, keptPath } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
 import { rollHash } from '../store/roll-hash.ts'

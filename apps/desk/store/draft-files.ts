@@ -4,9 +4,9 @@
  */
 import { extname, join, resolve } from 'node:path'
 import { present, sha256Hex } from '../../../core/base/index.ts'
-import { PICTURE_FILE_BYTES_MAX } from '../../office/appearance/limits.ts'
-import { type DraftFiles, loadDraftFiles } from '../../office/appearance/load.ts'
 import { makePrivateDirectory, readInput, replaceFile } from '../../office/files.ts'
+import { PICTURE_FILE_BYTES_MAX } from '../../office/reading/drafts/appearance/limits.ts'
+import { type DraftFiles, loadDraftFiles } from '../../office/reading/drafts/appearance/load.ts'
 import {
   answersOf,
   type DraftAnswer,

@@ -7,11 +7,11 @@ import { parse } from 'node:path'
 import * as z from 'zod'
 import type { Question } from '../../../core/election/index.ts'
 import { APPORTIONMENTS } from '../../../core/election/rules/index.ts'
-import { isYes, type PROVISION_FIELDS } from '../../office/drafts/provisions.ts'
-import { type RuledQuestions, readRuled } from '../../office/drafts/rules.ts'
-import { wholeIn } from '../../office/drafts/shares.ts'
-import { DESCRIBED } from '../../office/drafts/translations.ts'
 import { machineTimeZone } from '../../office/local-time.ts'
+import { isYes, type PROVISION_FIELDS } from '../../office/reading/drafts/provisions.ts'
+import { type RuledQuestions, readRuled } from '../../office/reading/drafts/rules.ts'
+import { wholeIn } from '../../office/reading/drafts/shares.ts'
+import { DESCRIBED } from '../../office/reading/drafts/translations.ts'
 
 /** A question in which voters rank or grade the answers. */
 export interface CountedQuestion {

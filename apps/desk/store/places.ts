@@ -5,7 +5,7 @@
 import { readdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import { exists } from '../../../node/home/home.ts'
-import { codesIn, placesIn, registerFilesIn } from '../../office/voters/forget.ts'
+import { codesIn, placesIn, registerFilesIn } from '../../office/register/codes/forget.ts'
 import { attendanceUntil, deleteAttendance } from './attendance.ts'
 import type { ElectionFolder } from './election.ts'
 import { groupOfFile, type PlaceId } from './files.ts'

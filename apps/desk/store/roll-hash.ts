@@ -3,7 +3,7 @@
 import { stat } from 'node:fs/promises'
 import { readText } from '../../office/files.ts'
 import { ROLL_BYTES_MAX } from '../../office/limits.ts'
-import { formHash } from '../../office/voters/roll-forms.ts'
+import { formHash } from '../../office/register/codes/roll-forms.ts'
 
 const hashes = new Map<string, { readonly version: string; readonly hash: string }>()
 

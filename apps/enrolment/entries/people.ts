@@ -10,8 +10,8 @@
  * `assignsAddresses` also applies to stored entries, once the server has restarted and exported them again.
  */
 import type { Voter, VoterList } from '../../office/index.ts'
-import { headingKey } from '../../office/reading/headings.ts'
-import { cleanName } from '../../office/voters/names.ts'
+import { headingKey } from '../../office/reading/tables/headings.ts'
+import { cleanName } from '../../office/reading/voters/names.ts'
 import { CLAIM_LENGTH_MAX } from '../limits.ts'
 
 /** The identity provider's statements about a person, such as `name` and `email`. */

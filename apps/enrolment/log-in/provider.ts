@@ -5,8 +5,8 @@
 import { randomUUID } from 'node:crypto'
 import type { JWK } from 'jose'
 import * as oidc from 'openid-client'
-import { isThisMachine } from '../../office/mail/server.ts'
 import { fetchOutside } from '../../office/outgoing.ts'
+import { isThisMachine } from '../../office/output/mail/server.ts'
 import {
   PROVIDER_KEYS_BYTES_MAX,
   PROVIDER_KEYS_MAX,

@@ -19,7 +19,7 @@ import {
 import { Budget, RecentMap, toHex } from '../../../core/base/index.ts'
 import { sign } from '../../../core/crypto/index.ts'
 import { RequestQueue } from '../../../node/web/index.ts'
-import { ownVotes } from '../../office/voters/scale.ts'
+import { ownVotes } from '../../office/reading/voters/scale.ts'
 import { type Book, type Entered, entryId } from '../entries/book.ts'
 import { type EntryCheck, type Identified, readEntry } from '../entries/entry.ts'
 import { RefusedEntry } from '../error.ts'

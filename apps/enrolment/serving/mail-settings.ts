@@ -1,8 +1,8 @@
 /** Defines the mail server in the setting `confirmation` of `enrolment.yaml`. */
 import * as z from 'zod'
-import { OAUTH } from '../../office/mail/grants.ts'
-import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from '../../office/mail/limits.ts'
-import { exposesToken } from '../../office/mail/server.ts'
+import { OAUTH } from '../../office/output/mail/grants.ts'
+import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from '../../office/output/mail/limits.ts'
+import { exposesToken } from '../../office/output/mail/server.ts'
 
 const TEXT = z.string().trim().min(1).max(300)
 

@@ -3,20 +3,20 @@ import * as z from 'zod'
 import { reconciliationOf } from '../../../client/index.ts'
 import { decisionJson } from '../../../client/verdict/index.ts'
 import { present } from '../../../core/base/index.ts'
-import { isMade, requireInTime, settledOutcomes, signChange } from '../changes/plan.ts'
-import { electionsOf } from '../changes/scope.ts'
-import { outcomeOf, waitingActs } from '../changes/standing.ts'
-import { outcomeJson } from '../changes/text.ts'
 import type { Session } from '../offices.ts'
+import { outcomeJson } from '../output/text/changes.ts'
+import { leftOutLines, notesOf, previewLines, retractionLines } from '../output/text/request-preview.ts'
+import { isMade, requireInTime, settledOutcomes, signChange } from '../plans/changes/plan.ts'
+import { electionsOf } from '../plans/changes/scope.ts'
 import {
   planNamedChange,
   planNamedDeclaration,
   planNamedRelease,
   planNamedRetraction,
   planNamedSignature,
-} from '../requests/by-name.ts'
-import type { CosigningPlan } from '../requests/cosign.ts'
-import { leftOutLines, notesOf, previewLines, retractionLines } from '../requests/preview.ts'
+} from '../plans/requests/by-name.ts'
+import type { CosigningPlan } from '../plans/requests/cosign.ts'
+import { outcomeOf, waitingActs } from '../reading/chain/standing.ts'
 import type { OfficeOptions, Registrar, RequestPlan } from './api.ts'
 import { checked } from './arguments.ts'
 import { type Officer, offer, openOfficer } from './officer.ts'

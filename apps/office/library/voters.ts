@@ -5,9 +5,9 @@
 import * as z from 'zod'
 import { assert, utf8 } from '../../../core/base/index.ts'
 import { ofFile, usageError } from '../error.ts'
-import type { VoterMapping } from '../voters/mapping.ts'
-import { readVoterList } from '../voters/voter-list.ts'
-import type { VotersFile } from '../voters/voters-in.ts'
+import type { VoterMapping } from '../reading/voters/mapping.ts'
+import { readVoterList } from '../reading/voters/voter-list.ts'
+import type { VotersFile } from '../reading/voters/voters-in.ts'
 import { checked } from './arguments.ts'
 
 const FIELDS = ['name', 'id', 'email', 'weight'] as const

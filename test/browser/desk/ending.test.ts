@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { verifyDeclaration } from '../../../apps/office/report/declaration.ts'
+import { verifyDeclaration } from '../../../apps/office/output/report/declaration.ts'
 import { awaitsCount, hasResult } from '../../../core/ledger/index.ts'
 import { requireBuild } from '../../e2e/processes.ts'
 import { skipToClosing, skipToOpening } from '../../e2e/town.ts'

@@ -1,13 +1,13 @@
 /** Lists of voters as people bring them: texts in any encoding, and workbooks. */
 
 import { readCandidates, readChoice, readGrade, readRanking } from '../../../apps/cli/voting/typed-answers.ts'
-import { readPabulib } from '../../../apps/office/budgets/read.ts'
-import { readKnownBallots } from '../../../apps/office/counting/known.ts'
-import { readRankings } from '../../../apps/office/counting/read.ts'
-import { readStructured } from '../../../apps/office/reading/structured.ts'
-import { readTime } from '../../../apps/office/reading/times.ts'
-import { readVoterList } from '../../../apps/office/voters/voter-list.ts'
-import { readWeights, weightIn } from '../../../apps/office/voters/weights.ts'
+import { readKnownBallots } from '../../../apps/office/reading/ballots/known.ts'
+import { readRankings } from '../../../apps/office/reading/ballots/read.ts'
+import { readPabulib } from '../../../apps/office/reading/budgets/read.ts'
+import { readStructured } from '../../../apps/office/reading/tables/structured.ts'
+import { readTime } from '../../../apps/office/reading/tables/times.ts'
+import { readVoterList } from '../../../apps/office/reading/voters/voter-list.ts'
+import { readWeights, weightIn } from '../../../apps/office/reading/voters/weights.ts'
 import { ok, type Result, refuse } from '../../../core/base/index.ts'
 import { aRankedArchive } from '../../support/counting/ranked-archive.ts'
 import { anOds, anXlsx } from '../../support/office/workbooks.ts'
@@ -28,10 +28,10 @@ export function peoplesLists(): readonly Target[] {
     {
       name: 'list of voters in a text',
       covers: [
-        'apps/office/reading/read.ts readList',
-        'apps/office/reading/text.ts readTextBytes',
-        'apps/office/reading/delimited.ts readDelimited',
-        'apps/office/voters/voter-list.ts readVoterList',
+        'apps/office/reading/tables/read.ts readList',
+        'apps/office/encodings/decode-text.ts readTextBytes',
+        'apps/office/reading/tables/delimited.ts readDelimited',
+        'apps/office/reading/voters/voter-list.ts readVoterList',
       ],
       form: 'text',
       samples: [
@@ -44,10 +44,10 @@ export function peoplesLists(): readonly Target[] {
     {
       name: 'list of voters in a workbook',
       covers: [
-        'apps/office/reading/workbook.ts readWorkbook',
-        'apps/office/reading/xlsx.ts readXlsx',
-        'apps/office/reading/ods.ts readOds',
-        'apps/office/reading/xml.ts readXml',
+        'apps/office/reading/tables/workbook.ts readWorkbook',
+        'apps/office/reading/tables/xlsx.ts readXlsx',
+        'apps/office/reading/tables/ods.ts readOds',
+        'apps/office/reading/tables/xml.ts readXml',
       ],
       form: 'bytes',
       samples: [anXlsx([{ name: 'A', rows }]), anOds(rows)],
@@ -55,7 +55,10 @@ export function peoplesLists(): readonly Target[] {
     },
     {
       name: 'list of ballots',
-      covers: ['apps/office/counting/read.ts readRankings', 'apps/office/counting/known.ts readKnownBallots'],
+      covers: [
+        'apps/office/reading/ballots/read.ts readRankings',
+        'apps/office/reading/ballots/known.ts readKnownBallots',
+      ],
       form: 'text',
       samples: [
         'Ann,Bob\n1,2\n2,\n',
@@ -74,7 +77,7 @@ export function peoplesLists(): readonly Target[] {
     },
     {
       name: 'ranked question of an archive',
-      covers: ['apps/office/counting/archive.ts readArchivedRankings'],
+      covers: ['apps/office/reading/ballots/archive.ts readArchivedRankings'],
       form: 'bytes',
       samples: [aRankedArchive({ question: 'Who?', answers: ['Ann', 'Bob'], rows: [[1, 2]] })],
       take: (input) => said(readRankings(input)),
@@ -82,7 +85,7 @@ export function peoplesLists(): readonly Target[] {
     ofText(
       {
         name: 'budget of Pabulib',
-        covers: 'apps/office/budgets/read.ts readPabulib',
+        covers: 'apps/office/reading/budgets/read.ts readPabulib',
         form: 'text',
         samples: [
           'META\nkey;value\nbudget;9.5\nvote_type;cumulative\nmax_length;2\n' +
@@ -133,7 +136,7 @@ export function peoplesLists(): readonly Target[] {
     ofText(
       {
         name: 'number of votes',
-        covers: 'apps/office/voters/weights.ts weightIn',
+        covers: 'apps/office/reading/voters/weights.ts weightIn',
         form: 'text',
         samples: ['1', '1 204', '2,0', '１２', '2E+00'],
       },
@@ -142,7 +145,7 @@ export function peoplesLists(): readonly Target[] {
     ofText(
       {
         name: 'column of weights',
-        covers: 'apps/office/voters/weights.ts readWeights',
+        covers: 'apps/office/reading/voters/weights.ts readWeights',
         form: 'text',
         samples: ['125,50;1.204,5', '0.333;2', '1/3;2/3', '12.5%;87.5%'],
       },
@@ -150,7 +153,7 @@ export function peoplesLists(): readonly Target[] {
     ),
     {
       name: 'fields that a person writes',
-      covers: ['apps/office/reading/structured.ts readStructured'],
+      covers: ['apps/office/reading/tables/structured.ts readStructured'],
       form: 'text',
       samples: ['{“name”: “Pool”}', 'name: Pool\nanswers: [Yes, 2027]\n'].map((text) =>
         new TextEncoder().encode(text),
@@ -160,7 +163,7 @@ export function peoplesLists(): readonly Target[] {
     ofText(
       {
         name: 'time that a person types',
-        covers: 'apps/office/reading/times.ts readTime',
+        covers: 'apps/office/reading/tables/times.ts readTime',
         form: 'text',
         samples: ['2 May 2027, 8 am', '2.5.2027 18:00', '2027年5月2日 8時', '+10m'],
       },

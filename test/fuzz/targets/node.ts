@@ -8,20 +8,20 @@ import { decodeBallotFile, encodeBallotFile, type Purpose } from '../../../apps/
 import { readReport } from '../../../apps/cli/operating/report.ts'
 import { reportText } from '../../../apps/cli/operating/report-text.ts'
 import { parseAnswers } from '../../../apps/cli/voting/vote.ts'
-import { readDraft, readTime } from '../../../apps/office/drafts/draft-file.ts'
-import { readTrustees, type TrusteeFields } from '../../../apps/office/drafts/draft-trustees.ts'
-import { withoutExchange } from '../../../apps/office/drafts/exchange-field.ts'
-import { planExchanges } from '../../../apps/office/drafts/exchange-plan.ts'
-import { identifiedDrafts, readPollDraft } from '../../../apps/office/drafts/poll-file.ts'
 import { OfficeError } from '../../../apps/office/error.ts'
-import { decodeInvitation, encodeInvitation } from '../../../apps/office/founding/invitation.ts'
-import { decodeReply, encodeReply } from '../../../apps/office/founding/reply.ts'
-import { readLanguage } from '../../../apps/office/letters/language.ts'
-import { readTemplate } from '../../../apps/office/letters/template.ts'
-import { readPaperCount, readPaperRankings } from '../../../apps/office/records/paper-files.ts'
-import { readCredentials } from '../../../apps/office/voters/credentials-file.ts'
-import { enrolmentLine, readEnrolments } from '../../../apps/office/voters/enrolments-file.ts'
-import { openSeal, sealCell } from '../../../apps/office/voters/seal.ts'
+import { readLanguage } from '../../../apps/office/output/letters/language.ts'
+import { readTemplate } from '../../../apps/office/output/letters/template.ts'
+import { decodeInvitation, encodeInvitation } from '../../../apps/office/plans/founding/invitation.ts'
+import { decodeReply, encodeReply } from '../../../apps/office/plans/founding/reply.ts'
+import { readPaperCount, readPaperRankings } from '../../../apps/office/reading/ballots/paper-files.ts'
+import { readDraft, readTime } from '../../../apps/office/reading/drafts/draft-file.ts'
+import { readTrustees, type TrusteeFields } from '../../../apps/office/reading/drafts/draft-trustees.ts'
+import { withoutExchange } from '../../../apps/office/reading/drafts/exchange-field.ts'
+import { planExchanges } from '../../../apps/office/reading/drafts/exchange-plan.ts'
+import { identifiedDrafts, readPollDraft } from '../../../apps/office/reading/drafts/poll-file.ts'
+import { readCredentials } from '../../../apps/office/register/codes/credentials-file.ts'
+import { enrolmentLine, readEnrolments } from '../../../apps/office/register/codes/enrolments-file.ts'
+import { openSeal, sealCell } from '../../../apps/office/register/codes/seal.ts'
 import { concatAll, toHex, utf8 } from '../../../core/base/index.ts'
 import { createCredential, createEnrolment, enrolmentTexts } from '../../../core/election/index.ts'
 import { encodeTransaction, genesisFile } from '../../../core/ledger/index.ts'
@@ -164,7 +164,7 @@ export function homeFiles(): readonly Target[] {
     ofBytes(
       {
         name: 'reply',
-        covers: 'apps/office/founding/reply.ts decodeReply',
+        covers: 'apps/office/plans/founding/reply.ts decodeReply',
         form: 'json',
         samples: [encodeReply([anOffice('registrar', 'Registry')])],
       },
@@ -173,7 +173,7 @@ export function homeFiles(): readonly Target[] {
     ofBytes(
       {
         name: 'invitation',
-        covers: 'apps/office/founding/invitation.ts decodeInvitation',
+        covers: 'apps/office/plans/founding/invitation.ts decodeInvitation',
         form: 'json',
         samples: [
           encodeInvitation({ genesis: genesisFile(aGenesis()), page: 'https://a.example/', peers: [] }),
@@ -278,7 +278,7 @@ export function commandFiles(): readonly Target[] {
     ofJson(
       {
         name: 'draft file',
-        covers: 'apps/office/drafts/draft-file.ts readDraft',
+        covers: 'apps/office/reading/drafts/draft-file.ts readDraft',
         samples: [draft, full, ruled],
       },
       (json) => readDraft(json, surroundings),
@@ -286,7 +286,7 @@ export function commandFiles(): readonly Target[] {
     ofJson(
       {
         name: 'draft file of a poll',
-        covers: 'apps/office/drafts/poll-file.ts readPollDraft',
+        covers: 'apps/office/reading/drafts/poll-file.ts readPollDraft',
         samples: [
           { ...draft, electorates: ['Athens', 'Piraeus'] },
           { ...draft, electorates: ['Athens', { name: 'Piraeus', trusteeThreshold: 1 }] },
@@ -301,7 +301,7 @@ export function commandFiles(): readonly Target[] {
     ofJson(
       {
         name: 'draft file with an exchange',
-        covers: 'apps/office/drafts/exchange-plan.ts planExchanges',
+        covers: 'apps/office/reading/drafts/exchange-plan.ts planExchanges',
         samples: [
           { exchange: true },
           { exchange: { opensAt: '+2d', closesAt: '+3d', voters: 240, reserve: { opensAt: '+4d' } } },
@@ -323,7 +323,7 @@ export function commandFiles(): readonly Target[] {
     ofText(
       {
         name: 'count of the paper ballots',
-        covers: 'apps/office/records/paper-files.ts readPaperCount',
+        covers: 'apps/office/reading/ballots/paper-files.ts readPaperCount',
         form: 'json',
         samples: [
           '{"ballots":7,"result":[[4,2],[0,0,7]]}',
@@ -335,7 +335,7 @@ export function commandFiles(): readonly Target[] {
     ofText(
       {
         name: 'rankings on paper',
-        covers: 'apps/office/records/paper-files.ts readPaperRankings',
+        covers: 'apps/office/reading/ballots/paper-files.ts readPaperRankings',
         form: 'text',
         samples: [MAYOR_CSV],
       },
@@ -344,7 +344,7 @@ export function commandFiles(): readonly Target[] {
     ofText(
       {
         name: 'time of a draft',
-        covers: 'apps/office/drafts/draft-file.ts readTime',
+        covers: 'apps/office/reading/drafts/draft-file.ts readTime',
         form: 'text',
         samples: ['+10m', draft.closesAt],
       },
@@ -353,7 +353,7 @@ export function commandFiles(): readonly Target[] {
     ofJson(
       {
         name: 'trustees of a draft',
-        covers: 'apps/office/drafts/draft-trustees.ts readTrustees',
+        covers: 'apps/office/reading/drafts/draft-trustees.ts readTrustees',
         samples: fields,
       },
       (json) =>
@@ -372,7 +372,7 @@ export function commandFiles(): readonly Target[] {
     ofText(
       {
         name: 'handed-in entries',
-        covers: 'apps/office/voters/enrolments-file.ts readEnrolments',
+        covers: 'apps/office/register/codes/enrolments-file.ts readEnrolments',
         form: 'text',
         samples: [
           `name,credential,proof\n${enrolmentLine(ENROLMENT)}\n`,
@@ -385,7 +385,7 @@ export function commandFiles(): readonly Target[] {
     ofText(
       {
         name: 'seal of a register',
-        covers: 'apps/office/voters/seal.ts openSeal',
+        covers: 'apps/office/register/codes/seal.ts openSeal',
         form: 'text',
         samples: [
           sealCell(
@@ -400,8 +400,8 @@ export function commandFiles(): readonly Target[] {
       {
         name: 'list of credentials',
         covers: [
-          'apps/office/voters/credentials-file.ts readCredentials',
-          'apps/office/voters/credentials-file.ts readHolders',
+          'apps/office/register/codes/credentials-file.ts readCredentials',
+          'apps/office/register/codes/credentials-file.ts readHolders',
         ],
         form: 'text',
         samples: [
@@ -414,7 +414,7 @@ export function commandFiles(): readonly Target[] {
     ofText(
       {
         name: 'template of a letter',
-        covers: 'apps/office/letters/template.ts readTemplate',
+        covers: 'apps/office/output/letters/template.ts readTemplate',
         samples: ['# {election}\r\n\n{voter}\n{code} {credential}\n', '{credential} {where}'],
       },
       readTemplate,
@@ -422,7 +422,7 @@ export function commandFiles(): readonly Target[] {
     ofText(
       {
         name: 'language of a letter',
-        covers: 'apps/office/letters/language.ts readLanguage',
+        covers: 'apps/office/output/letters/language.ts readLanguage',
         samples: ['de', 'fr-CA', 'zh-Hant-TW-u-nu-hanidec'],
       },
       (text) => declared(OfficeError, () => readLanguage(text)),

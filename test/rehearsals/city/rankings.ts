@@ -1,8 +1,8 @@
 /** Reads or invents the rankings of a city, and counts them without the product's counting methods. */
 import { readFileSync } from 'node:fs'
-import { prepared } from '../../../apps/office/counting/known.ts'
-import { readRankings } from '../../../apps/office/counting/read.ts'
 import { ofFile } from '../../../apps/office/error.ts'
+import { prepared } from '../../../apps/office/reading/ballots/known.ts'
+import { readRankings } from '../../../apps/office/reading/ballots/read.ts'
 import { preferencesOf } from '../../../core/election/counting/index.ts'
 import { seededRandom } from '../../support/basics/parties.ts'
 import { say } from '../steps.ts'

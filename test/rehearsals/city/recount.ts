@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process'
 import { dirname } from 'node:path'
 import { promisify } from 'node:util'
-import type { AuditSummary } from '../../../apps/office/audit/timed-audit.ts'
+import type { AuditSummary } from '../../../apps/office/reading/archives/timed-audit.ts'
 import { table } from '../../../apps/office/text.ts'
 import { measured } from '../../bench/measured.ts'
 import { beleniosTool } from '../../support/programs/belenios-tool.ts'

@@ -3,8 +3,8 @@
 import { strict as assert } from 'node:assert'
 import { randomBytes } from 'node:crypto'
 import { readFileSync } from 'node:fs'
-import { readCredentials } from '../../../apps/office/voters/credentials-file.ts'
-import { readRoll } from '../../../apps/office/voters/roll.ts'
+import { readCredentials } from '../../../apps/office/register/codes/credentials-file.ts'
+import { readRoll } from '../../../apps/office/register/codes/roll.ts'
 import { equalBytes, unwrap } from '../../../core/base/index.ts'
 import {
   createBallot,

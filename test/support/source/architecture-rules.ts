@@ -200,6 +200,46 @@ export function checkLedgerLayers(files: readonly SourceFile[]): readonly string
   })
 }
 
+/** The folders of the office, from the lowest up. */
+const OFFICE_FOLDERS: readonly string[] = Object.entries({
+  reading: ['tables', 'voters', 'drafts', 'chain', 'archives', 'ballots', 'budgets'],
+  register: ['codes', 'rolls', 'turnout'],
+  plans: [
+    'founding',
+    'changes',
+    'drafts',
+    'paper',
+    'ending',
+    'requests',
+    'voters',
+    'rolls',
+    'meeting',
+    'trustee',
+  ],
+  output: ['text', 'results', 'report', 'letters', 'mail', 'pages'],
+})
+  .flatMap(([layer, folders]) => folders.map((folder) => `${layer}/${folder}/`))
+  .concat('library/', 'index.ts')
+/** The files that all layers may import. `library/api.ts` has only the released types. */
+const OFFICE_COMMON = /^apps\/office\/(?:(?!index)[^/]+$|encodings\/|terminal\/|library\/api\.ts)/
+
+/** Finds files of the office that import from a higher folder, even types, or that have no layer. */
+export function checkOfficeLayers(files: readonly SourceFile[]): readonly string[] {
+  const rankOf = (path: string): number =>
+    OFFICE_COMMON.test(path)
+      ? -1
+      : OFFICE_FOLDERS.findIndex((folder) => path.startsWith(`apps/office/${folder}`))
+  return files
+    .filter(({ path }) => path.startsWith('apps/office/'))
+    .flatMap((file) => {
+      if (rankOf(file.path) < 0 && !OFFICE_COMMON.test(file.path))
+        return [`${file.path}: its folder has no layer`]
+      return importsOf(file)
+        .filter(({ specifier }) => rankOf(resolveImport(file.path, specifier) ?? '') > rankOf(file.path))
+        .map(({ specifier, line }) => `${file.path}:${line}: imports ${specifier} from a higher layer`)
+    })
+}
+
 /** What each layer of the desk must not import. */
 const DESK_BANS: Readonly<Record<string, RegExp>> = {
   store: /^apps\/desk\/(?:model|pages)\/|\/html\.ts$/,

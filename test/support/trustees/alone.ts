@@ -3,7 +3,7 @@
  */
 
 import { strict as assert } from 'node:assert'
-import { createClientBoard } from '../../../apps/office/trustee/client-board.ts'
+import { createClientBoard } from '../../../apps/office/plans/trustee/client-board.ts'
 import { createRecount, type ElectionWithCeremony } from '../../../client/index.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import { computeResult, decodePartialDecryption, decodeTally } from '../../../core/election/index.ts'

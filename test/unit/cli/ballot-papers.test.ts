@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { unzipSync, zipSync } from 'fflate'
-import { type CertifiedPapers, requireSameTerms } from '../../../apps/office/series/papers.ts'
+import { type CertifiedPapers, requireSameTerms } from '../../../apps/office/reading/chain/papers.ts'
 import type { Companion } from '../../../core/election/rules/index.ts'
 import { companionOf, memberUuid, seriesId, type Transaction } from '../../../core/ledger/index.ts'
 import {

@@ -1,10 +1,10 @@
 /** Commands in a network whose validators have changed. */
 import { strict as assert } from 'node:assert'
 import { existsSync, mkdirSync, renameSync } from 'node:fs'
-import { presentId } from '../../../apps/office/checkpoint.ts'
-import { encodeInvitation } from '../../../apps/office/founding/invitation.ts'
 import { trustOf } from '../../../apps/office/network.ts'
-import { changesIn, withCheckpointsCompared } from '../../../apps/office/pages/checkpoints.ts'
+import { changesIn, withCheckpointsCompared } from '../../../apps/office/output/pages/checkpoints.ts'
+import { presentId } from '../../../apps/office/plans/founding/checkpoint.ts'
+import { encodeInvitation } from '../../../apps/office/plans/founding/invitation.ts'
 import { checkpointFile, floorOf } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { genesisFile } from '../../../core/ledger/index.ts'

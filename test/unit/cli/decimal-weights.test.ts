@@ -1,7 +1,7 @@
 /** Lists with decimal weights, from the draft to the result. All parties are honest. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { contentFields } from '../../../apps/office/drafts/copy.ts'
+import { contentFields } from '../../../apps/office/reading/drafts/copy.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { createBallot, credentialSecret } from '../../../core/election/index.ts'
 import { companionOf, eligibleOf, memberUuid } from '../../../core/ledger/index.ts'

@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { enrolmentLine, readEnrolments } from '../../../apps/office/voters/enrolments-file.ts'
+import { enrolmentLine, readEnrolments } from '../../../apps/office/register/codes/enrolments-file.ts'
 import { toHex, unwrap } from '../../../core/base/index.ts'
 import {
   createCredential,

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { requestId } from '../../../apps/office/changes/standing.ts'
-import { accompanied } from '../../../apps/office/drafts/translations.ts'
-import { MOTION_CREDENTIALS_MAX, MOTION_REQUEST_MS } from '../../../apps/office/meeting/limits.ts'
-import { requireRoom } from '../../../apps/office/meeting/rolls.ts'
+import { MOTION_CREDENTIALS_MAX, MOTION_REQUEST_MS } from '../../../apps/office/plans/meeting/limits.ts'
+import { requireRoom } from '../../../apps/office/plans/meeting/rolls.ts'
+import { requestId } from '../../../apps/office/reading/chain/standing.ts'
+import { accompanied } from '../../../apps/office/reading/drafts/translations.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import {
   companionOf,

@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { askAnswers } from '../../../apps/cli/voting/ask.ts'
 import { readCandidates, readChoice, readGrade, readRanking } from '../../../apps/cli/voting/typed-answers.ts'
-import { readRuled } from '../../../apps/office/drafts/rules.ts'
+import { readRuled } from '../../../apps/office/reading/drafts/rules.ts'
 import { oneLine } from '../../../apps/office/text.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import type { AnyQuestion } from '../../../core/election/index.ts'

@@ -1,6 +1,6 @@
 /** Voters who make their own credentials in a program or page, against a peer on a real connection. */
 import assert from 'node:assert/strict'
-import { readEnrolments } from '../../../apps/office/voters/enrolments-file.ts'
+import { readEnrolments } from '../../../apps/office/register/codes/enrolments-file.ts'
 import { PsephosError, Voter } from '../../../client/programs.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
 import { credentialSecret, publicCredential, verifyEnrolment } from '../../../core/election/index.ts'

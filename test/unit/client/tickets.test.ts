@@ -1,6 +1,6 @@
 /** What clients learn about voters who were struck off by their tickets, and what they check themselves. */
 import { strict as assert } from 'node:assert'
-import { paperText } from '../../../apps/office/records/paper-text.ts'
+import { paperText } from '../../../apps/office/output/text/paper-text.ts'
 import { asResult, type Client, waitingText } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { electionCeremony, type TransactionOf } from '../../../core/ledger/index.ts'

@@ -3,8 +3,8 @@ import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { replaceFile } from '../../../apps/office/files.ts'
-import { isOtherThanMaker } from '../../../apps/office/mail/cast.ts'
-import { COMPLAINT_DAYS } from '../../../apps/office/mail/limits.ts'
+import { isOtherThanMaker } from '../../../apps/office/output/mail/cast.ts'
+import { COMPLAINT_DAYS } from '../../../apps/office/output/mail/limits.ts'
 import {
   countPapers,
   openPapers,

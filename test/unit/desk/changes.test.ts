@@ -1,9 +1,9 @@
 /** Changes of plans at the desk: the options of a draft, requests, and corrected copies. */
 
 import { strict as assert } from 'node:assert'
-import { scopeOf } from '../../../apps/office/changes/scope.ts'
-import { requestId } from '../../../apps/office/changes/standing.ts'
 import { OfficeError } from '../../../apps/office/error.ts'
+import { scopeOf } from '../../../apps/office/plans/changes/scope.ts'
+import { requestId } from '../../../apps/office/reading/chain/standing.ts'
 import {
   type ChangeRequest,
   closingOf,

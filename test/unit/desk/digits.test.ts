@@ -5,7 +5,7 @@ import { readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { DraftContent } from '../../../apps/desk/store/draft.ts'
 import { saveOfficeKey } from '../../../apps/office/keys.ts'
-import { returnSecretsIn, secretOf } from '../../../apps/office/voters/return-secret.ts'
+import { returnSecretsIn, secretOf } from '../../../apps/office/register/codes/return-secret.ts'
 import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
 import {
   createBallot,

@@ -3,9 +3,14 @@ import { strict as assert } from 'node:assert'
 import { rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { keptLetters } from '../../../apps/desk/model/letters.ts'
-import { entriesOf, tableOf, writeIssued, writeRoll } from '../../../apps/office/voters/credentials.ts'
-import { issueHere } from '../../../apps/office/voters/issue.ts'
-import { readVoterList } from '../../../apps/office/voters/voter-list.ts'
+import { readVoterList } from '../../../apps/office/reading/voters/voter-list.ts'
+import {
+  entriesOf,
+  tableOf,
+  writeIssued,
+  writeRoll,
+} from '../../../apps/office/register/codes/credentials.ts'
+import { issueHere } from '../../../apps/office/register/codes/issue.ts'
 import { unwrap, utf8 } from '../../../core/base/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 

@@ -2,9 +2,9 @@
 import { strict as assert } from 'node:assert'
 import { formatOf, type LocalTexts, previewFormatOf } from '../../../apps/desk/pages/frame/format.ts'
 import { ENGLISH_CHANGES } from '../../../apps/office/english.ts'
-import { timeWriter } from '../../../apps/office/letters/language.ts'
 import { fieldTime, localTimeText } from '../../../apps/office/local-time.ts'
-import { readTime } from '../../../apps/office/reading/times.ts'
+import { timeWriter } from '../../../apps/office/output/letters/language.ts'
+import { readTime } from '../../../apps/office/reading/tables/times.ts'
 import { unwrap } from '../../../core/base/index.ts'
 import { builtInOffsetAt } from '../../../node/zone-data.ts'
 import { sourceFiles } from '../../support/source/source-files.ts'
@@ -58,7 +58,7 @@ describe('commands, desk and letters', () => {
     assert.deepEqual(
       files.flatMap(({ path, text }) => (byOldData.test(text) ? [path] : [])),
       // An audit uses the client's words only for an archive, which has no times.
-      ['apps/office/audit/results.ts', 'apps/office/english.ts', 'apps/office/local-time.ts'],
+      ['apps/office/reading/archives/results.ts', 'apps/office/english.ts', 'apps/office/local-time.ts'],
     )
   })
 })

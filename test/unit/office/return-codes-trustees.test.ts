@@ -1,7 +1,7 @@
 /** Which trustees a draft with return codes may have. */
 import { strict as assert } from 'node:assert'
-import { trusteesFault } from '../../../apps/office/drafts/return-codes.ts'
 import { textOf } from '../../../apps/office/message.ts'
+import { trusteesFault } from '../../../apps/office/reading/drafts/return-codes.ts'
 import { MAX_HOSTS } from '../../../node/web/limits.ts'
 
 function faultWith(count: number): string | undefined {

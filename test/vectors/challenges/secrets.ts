@@ -1,10 +1,10 @@
 /** Derived secrets, commitments and identifiers. */
 
 import { LogInStates } from '../../../apps/enrolment/log-in/log-in-state.ts'
-import { uuidOfContents } from '../../../apps/office/drafts/exchange-drafts.ts'
 import type { SigningKey } from '../../../apps/office/offices.ts'
-import { fingerprintOf } from '../../../apps/office/voters/fixed-registers.ts'
-import type { Registered } from '../../../apps/office/voters/register.ts'
+import { uuidOfContents } from '../../../apps/office/reading/drafts/exchange-drafts.ts'
+import { fingerprintOf } from '../../../apps/office/register/codes/fixed-registers.ts'
+import type { Registered } from '../../../apps/office/register/codes/register.ts'
 import { ticketsHash } from '../../../client/enrolment/receipts.ts'
 import { GENERATOR } from '../../../core/crypto/index.ts'
 import { ceremonyKeys } from '../../../core/election/ceremony/certificate.ts'

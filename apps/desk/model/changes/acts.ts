@@ -11,7 +11,7 @@ import {
   isRoster,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
-import { registrarIndex } from '../../../office/changes/requests.ts'
+import { registrarIndex } from '../../../office/plans/changes/requests.ts'
 import {
   affectedBy,
   type Candidate,
@@ -19,9 +19,9 @@ import {
   isChangeable,
   type Scope,
   scopeOf,
-} from '../../../office/changes/scope.ts'
-import type { AnyRequested } from '../../../office/changes/standing.ts'
-import { voidableAmong } from '../../../office/ending/voiding.ts'
+} from '../../../office/plans/changes/scope.ts'
+import { voidableAmong } from '../../../office/plans/changes/voiding.ts'
+import type { AnyRequested } from '../../../office/reading/chain/standing.ts'
 import type { Desk } from '../desk.ts'
 import { recordsOf } from '../members.ts'
 import type { DeskElection } from '../situation.ts'

@@ -19,8 +19,8 @@ import { chooseFiles, isFinal } from '../../../enrolment/evidence/versions.ts'
 import { makeRolls } from '../../../enrolment/rolls/roll.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
 import { makePrivateDirectory, replaceFile } from '../../../office/files.ts'
+import { listAtScale, statedScale } from '../../../office/reading/voters/scale.ts'
 import type { Reporter } from '../../../office/reporter.ts'
-import { listAtScale, statedScale } from '../../../office/voters/scale.ts'
 import type { ElectionFolder, StoredList } from '../../store/election.ts'
 import {
   COUNTED,

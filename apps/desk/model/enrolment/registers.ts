@@ -13,8 +13,8 @@ import { createDirectory } from '../../../../node/file-system.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { readInput, replaceFile } from '../../../office/files.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
-import { codesIn } from '../../../office/voters/forget.ts'
-import { readRoll } from '../../../office/voters/roll.ts'
+import { codesIn } from '../../../office/register/codes/forget.ts'
+import { readRoll } from '../../../office/register/codes/roll.ts'
 import { type ElectionFolder, keptPath } from '../../store/election.ts'
 import {
   type Counted,

@@ -1,10 +1,13 @@
 /** Compares a corrected copy with its original and with the other ballot papers, person by person. */
 import { type ElectionRecord, isCopy } from '../../../../core/ledger/index.ts'
-import { type Comparison, checkCarried, uncarriedAmong } from '../../../office/ending/carried-notes.ts'
 import { isFailure } from '../../../office/error.ts'
-import { paperVotersOf } from '../../../office/spares/carried-strikes.ts'
-import { type MissedRevocation, missedRevocations } from '../../../office/spares/later-changes.ts'
-import { finderOf } from '../../../office/voters/compare.ts'
+import { type Comparison, checkCarried, uncarriedAmong } from '../../../office/plans/ending/carried-notes.ts'
+import { paperVotersOf } from '../../../office/plans/voters/carried-strikes.ts'
+import { finderOf } from '../../../office/register/codes/compare.ts'
+import {
+  type MissedRevocation,
+  missedRevocations,
+} from '../../../office/register/codes/spares/later-changes.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'

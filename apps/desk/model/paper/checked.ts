@@ -10,9 +10,9 @@
 
 import { toHex } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Person } from '../../../office/voters/directory.ts'
-import { nameKey } from '../../../office/voters/names.ts'
-import { readPaperCode } from '../../../office/voters/paper-codes.ts'
+import type { Person } from '../../../office/reading/voters/directory.ts'
+import { nameKey } from '../../../office/reading/voters/names.ts'
+import { readPaperCode } from '../../../office/register/turnout/paper-codes.ts'
 import type { KnownVoter } from '../../store/paper.ts'
 
 /** Returns the voters that this desk cannot check, because their names come only from another registrar. */

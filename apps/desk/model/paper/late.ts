@@ -2,9 +2,9 @@
 
 import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { applies, type ElectionRecord, takesStrikes } from '../../../../core/ledger/index.ts'
+import { credentialIn } from '../../../office/register/codes/voter-register.ts'
+import { type StruckKeys, struckKeys, votedTwice } from '../../../office/register/turnout/double-votes.ts'
 import type { Reporter } from '../../../office/reporter.ts'
-import { type StruckKeys, struckKeys, votedTwice } from '../../../office/voters/double-votes.ts'
-import { credentialIn } from '../../../office/voters/voter-register.ts'
 import { type DoubleVoter, type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../desk-election.ts'

@@ -5,12 +5,16 @@
 
 import { present, toHex } from '../../../../core/base/index.ts'
 import { lastRead } from '../../../office/last-read.ts'
-import { personKey } from '../../../office/voters/directory.ts'
-import { registersIn } from '../../../office/voters/forget.ts'
-import { enrolledBeside, missingBeside } from '../../../office/voters/missing.ts'
-import { type Electorate, electorateOf, electorateWithMissing } from '../../../office/voters/paper-list.ts'
-import { readRegister } from '../../../office/voters/register.ts'
-import type { Voter } from '../../../office/voters/voter-list.ts'
+import { personKey } from '../../../office/reading/voters/directory.ts'
+import type { Voter } from '../../../office/reading/voters/voter-list.ts'
+import { registersIn } from '../../../office/register/codes/forget.ts'
+import { readRegister } from '../../../office/register/codes/register.ts'
+import { enrolledBeside, missingBeside } from '../../../office/register/turnout/missing.ts'
+import {
+  type Electorate,
+  electorateOf,
+  electorateWithMissing,
+} from '../../../office/register/turnout/paper-list.ts'
 import { countedIn, registerPath } from '../../store/enrolment.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { acceptedRegisters } from '../enrolment/registers.ts'

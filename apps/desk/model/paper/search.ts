@@ -1,7 +1,7 @@
 /** Searches for voters by name, voter number or address. */
-import { nameKey } from '../../../office/voters/names.ts'
-import type { Enrolled } from '../../../office/voters/paper-list.ts'
-import type { Voter } from '../../../office/voters/voter-list.ts'
+import { nameKey } from '../../../office/reading/voters/names.ts'
+import type { Voter } from '../../../office/reading/voters/voter-list.ts'
+import type { Enrolled } from '../../../office/register/turnout/paper-list.ts'
 import type { KnownVoter } from '../../store/paper.ts'
 
 /** A voter in the register of this desk. */

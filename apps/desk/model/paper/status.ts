@@ -15,7 +15,7 @@ import {
   takesStrikes,
   undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
-import { requestDeadline, requestsOf } from '../../../office/requests/requests.ts'
+import { requestDeadline, requestsOf } from '../../../office/reading/chain/requests.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'

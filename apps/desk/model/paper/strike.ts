@@ -6,8 +6,6 @@ import { type ElectionRecord, isCopy, provisionsOf, takesStrikes } from '../../.
 import { OfficeError } from '../../../office/error.ts'
 import type { Session } from '../../../office/offices.ts'
 import { type Approved, approve, hashOfPlan } from '../../../office/plan.ts'
-import { takesPaperCodes } from '../../../office/voters/paper-codes.ts'
-import type { PaperVoter } from '../../../office/voters/paper-voters.ts'
 import {
   isDraftOfCopy,
   planStrikeRetraction,
@@ -16,7 +14,9 @@ import {
   type StrikePlan,
   type Struck,
   signStrikes,
-} from '../../../office/voters/strike.ts'
+} from '../../../office/plans/voters/strike.ts'
+import { takesPaperCodes } from '../../../office/register/turnout/paper-codes.ts'
+import type { PaperVoter } from '../../../office/register/turnout/paper-voters.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import { type Members, originalsOf, recordsOf } from '../members.ts'

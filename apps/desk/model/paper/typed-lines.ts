@@ -14,8 +14,8 @@ import { gradeLabels, labelled } from '../../../../client/counting/index.ts'
 import type { NumbersQuestion } from '../../../../core/election/index.ts'
 import { statedMethod } from '../../../../core/election/internal.ts'
 import { type PaperPile, pilesOf } from '../../../../core/ledger/index.ts'
-import { ballotsIn, kindOf } from '../../../office/records/paper-figures.ts'
-import { PAPER_NUMBER_MAX } from '../../../office/records/paper-files.ts'
+import { ballotsIn, kindOf } from '../../../office/reading/ballots/paper-figures.ts'
+import { PAPER_NUMBER_MAX } from '../../../office/reading/ballots/paper-files.ts'
 
 /** A line that is not empty. `line` counts from 1. */
 export interface TypedLine {

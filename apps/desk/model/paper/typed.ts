@@ -9,9 +9,14 @@
 
 import { isNumbers, type NumbersQuestion } from '../../../../core/election/index.ts'
 import { areSameTotals, type PaperTotals } from '../../../../core/ledger/index.ts'
-import { plainSigns, wholeNumberIn } from '../../../office/reading/numbers.ts'
-import { type CountingSheet, type Row, rowScale, rowsOf } from '../../../office/records/paper-figures.ts'
-import { totalIn } from '../../../office/voters/weights.ts'
+import {
+  type CountingSheet,
+  type Row,
+  rowScale,
+  rowsOf,
+} from '../../../office/reading/ballots/paper-figures.ts'
+import { plainSigns, wholeNumberIn } from '../../../office/reading/tables/numbers.ts'
+import { totalIn } from '../../../office/reading/voters/weights.ts'
 import { versionOf } from '../../store/json-file.ts'
 import type { Fields, Typed } from '../../store/totals.ts'
 import { lineDifferences, pilesIn, storedLines } from './typed-lines.ts'

@@ -7,13 +7,13 @@ import {
   type MadeUnstrike,
   type Unstrike,
 } from '../../../../core/ledger/index.ts'
-import { type AnyPlan, requireInTime, signChange } from '../../../office/changes/plan.ts'
-import type { AnyRequested } from '../../../office/changes/standing.ts'
 import { isFailure } from '../../../office/error.ts'
 import type { Session } from '../../../office/offices.ts'
 import type { Approved } from '../../../office/plan.ts'
-import { takenBackKeys } from '../../../office/voters/double-votes.ts'
-import { credentialIn } from '../../../office/voters/voter-register.ts'
+import { type AnyPlan, requireInTime, signChange } from '../../../office/plans/changes/plan.ts'
+import type { AnyRequested } from '../../../office/reading/chain/standing.ts'
+import { credentialIn } from '../../../office/register/codes/voter-register.ts'
+import { takenBackKeys } from '../../../office/register/turnout/double-votes.ts'
 import { type KnownVoter, type PaperFile, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'
 import type { DeskElection } from '../desk-election.ts'

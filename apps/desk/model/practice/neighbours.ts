@@ -7,9 +7,13 @@ import { exists } from '../../../../node/home/home.ts'
 import { systemRandom } from '../../../../node/random.ts'
 import { readBytesAs } from '../../../office/files.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
+import { randomChoice } from '../../../office/random-choice.ts'
+import {
+  credentialsIn,
+  type Holder,
+  readCredentials,
+} from '../../../office/register/codes/credentials-file.ts'
 import { sendAndWait } from '../../../office/transact.ts'
-import { credentialsIn, type Holder, readCredentials } from '../../../office/voters/credentials-file.ts'
-import { randomChoice } from '../../../office/voters/random-choice.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import type { Desk } from '../desk.ts'

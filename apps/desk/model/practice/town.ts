@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { replaceFile } from '../../../office/files.ts'
-import type { VoterMapping } from '../../../office/voters/mapping.ts'
+import type { VoterMapping } from '../../../office/reading/voters/mapping.ts'
 import { questionOf } from '../../store/draft.ts'
 
 const FIRST_NAMES = ['Alex', 'Bea', 'Chen', 'Dara', 'Emil', 'Farah']

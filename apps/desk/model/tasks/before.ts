@@ -3,7 +3,7 @@
 import { missingNames } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
 import { applies, hasCountBegun, isDraft, isVoid, missingPieces } from '../../../../core/ledger/index.ts'
-import { rollsLeft } from '../../../office/voters/maker.ts'
+import { rollsLeft } from '../../../office/plans/rolls/maker.ts'
 import type { SignedRoll } from '../members.ts'
 import { recordsOf } from '../members.ts'
 import { hasOtherMaker, isOffered, makerOf, namesMaker } from '../voters/maker.ts'

@@ -8,7 +8,7 @@ import {
   openingOf,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
-import { requestDeadline } from '../../../office/requests/requests.ts'
+import { requestDeadline } from '../../../office/reading/chain/requests.ts'
 import { recordsOf } from '../members.ts'
 import { reopeningUntil } from './during.ts'
 import { enrolledIn } from './enrolment.ts'

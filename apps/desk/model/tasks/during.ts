@@ -12,7 +12,7 @@ import {
   statusOf,
   takesBallots,
 } from '../../../../core/ledger/index.ts'
-import { reopenableAmong } from '../../../office/ending/release.ts'
+import { reopenableAmong } from '../../../office/plans/ending/release.ts'
 import { recordsOf } from '../members.ts'
 import { mayLackStrikes } from '../paper/status.ts'
 import { hasDigits, isReturnKeyDue } from './digits.ts'

@@ -15,7 +15,7 @@ import {
   sealsFewBallots,
   statusOf,
 } from '../../../../core/ledger/index.ts'
-import { awaitsAdministrator, type VacantSeat } from '../../../office/ending/succession.ts'
+import { awaitsAdministrator, type VacantSeat } from '../../../office/plans/ending/succession.ts'
 import { declaredAt } from '../ending.ts'
 import { recordsOf } from '../members.ts'
 import { isOwnTurn } from '../paper/status.ts'

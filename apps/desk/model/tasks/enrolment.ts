@@ -14,7 +14,7 @@ import {
   isDraft,
   isVoid,
 } from '../../../../core/ledger/index.ts'
-import { requestsOf } from '../../../office/requests/requests.ts'
+import { requestsOf } from '../../../office/reading/chain/requests.ts'
 import { recordsOf } from '../members.ts'
 import { namesMaker } from '../voters/maker.ts'
 import { awaitedForResult } from './after.ts'

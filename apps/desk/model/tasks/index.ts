@@ -5,7 +5,7 @@
  */
 
 import { isRoster, isVoid } from '../../../../core/ledger/index.ts'
-import { awaitsAdministrator } from '../../../office/ending/succession.ts'
+import { awaitsAdministrator } from '../../../office/plans/ending/succession.ts'
 import { AFTER, BEFORE_RESULT } from './after.ts'
 import { BEFORE } from './before.ts'
 import { deadlineOf } from './deadlines.ts'

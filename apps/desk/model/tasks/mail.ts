@@ -4,7 +4,7 @@
  */
 
 import { awaitsCount, isBeforeClosing, isVoid, takesBallots } from '../../../../core/ledger/index.ts'
-import { areBallotsFinal, isOtherThanMaker } from '../../../office/mail/cast.ts'
+import { areBallotsFinal, isOtherThanMaker } from '../../../office/output/mail/cast.ts'
 import { recordsOf } from '../members.ts'
 import { letters } from './before.ts'
 import { onlyWithCodes } from './enrolment.ts'

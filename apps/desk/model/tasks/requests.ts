@@ -1,7 +1,7 @@
 /** The tasks of signing a change, and the follow-ups of acts that are made. */
 
 import { companionOf } from '../../../../core/ledger/index.ts'
-import { requestsOf, type SignatureRequest, unfinishedMove } from '../../../office/requests/requests.ts'
+import { requestsOf, type SignatureRequest, unfinishedMove } from '../../../office/reading/chain/requests.ts'
 import { recordsOf } from '../members.ts'
 import { done, isRegistrar, requestsIn, type Situation, signing, type TaskStatus, todo } from './task.ts'
 

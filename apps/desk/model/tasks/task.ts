@@ -7,14 +7,14 @@ import type { ElectionWithCeremony } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
 import { type ElectionRecord, seatOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Family } from '../../../office/changes/scope.ts'
-import type { VacantSeat } from '../../../office/ending/succession.ts'
+import type { Family } from '../../../office/plans/changes/scope.ts'
+import type { VacantSeat } from '../../../office/plans/ending/succession.ts'
 import {
   awaits,
   type RequestKind,
   requestsOf,
   type SignatureRequest,
-} from '../../../office/requests/requests.ts'
+} from '../../../office/reading/chain/requests.ts'
 import type { MailsSent } from '../../store/mail.ts'
 import { type Members, recordsOf } from '../members.ts'
 import type { PaperStatus } from '../paper/status.ts'

@@ -5,15 +5,15 @@ import { join } from 'node:path'
 import { type Result, toHex } from '../../../../core/base/index.ts'
 import { sha256, sha256Hex } from '../../../../core/crypto/index.ts'
 import { exists } from '../../../../node/home/home.ts'
+import { DOUBLE_BYTE_PAGES, SINGLE_BYTE_PAGES } from '../../../office/encodings/code-pages.ts'
 import { ofFile } from '../../../office/error.ts'
 import { makePrivateDirectory, readInput, writeNewFile } from '../../../office/files.ts'
 import { lastRead } from '../../../office/last-read.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
-import { DOUBLE_BYTE_PAGES, SINGLE_BYTE_PAGES } from '../../../office/reading/code-pages.ts'
-import { readList } from '../../../office/reading/read.ts'
-import type { Layout } from '../../../office/voters/layout.ts'
-import { nameKey } from '../../../office/voters/names.ts'
-import { haveSameVotes } from '../../../office/voters/scale.ts'
+import { readList } from '../../../office/reading/tables/read.ts'
+import type { Layout } from '../../../office/reading/voters/layout.ts'
+import { nameKey } from '../../../office/reading/voters/names.ts'
+import { haveSameVotes } from '../../../office/reading/voters/scale.ts'
 import {
   mapVoters,
   readVoterList,
@@ -21,8 +21,8 @@ import {
   type VoterList,
   type VoterOptions,
   type VoterRefusal,
-} from '../../../office/voters/voter-list.ts'
-import { readVoters, type VotersFile } from '../../../office/voters/voters-in.ts'
+} from '../../../office/reading/voters/voter-list.ts'
+import { readVoters, type VotersFile } from '../../../office/reading/voters/voters-in.ts'
 import type { ElectionFolder, OfferedList, StoredList } from '../../store/election.ts'
 import type { ListKind } from '../../store/known-columns.ts'
 

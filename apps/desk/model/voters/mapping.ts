@@ -3,11 +3,11 @@
  * examines the rows that the clerk has not decided on, because a sum may show only once the votes have a column.
  */
 import { present } from '../../../../core/base/index.ts'
-import { headingsOf, type Roles } from '../../../office/reading/mapping.ts'
-import type { Row } from '../../../office/reading/table.ts'
-import type { Layout } from '../../../office/voters/layout.ts'
-import type { VoterRole } from '../../../office/voters/mapping.ts'
-import type { VoterOptions } from '../../../office/voters/voter-list.ts'
+import { headingsOf, type Roles } from '../../../office/reading/tables/mapping.ts'
+import type { Row } from '../../../office/reading/tables/table.ts'
+import type { Layout } from '../../../office/reading/voters/layout.ts'
+import type { VoterRole } from '../../../office/reading/voters/mapping.ts'
+import type { VoterOptions } from '../../../office/reading/voters/voter-list.ts'
 import { HEADING_ROWS_MAX, KNOWN_LISTS_MAX } from '../../limits.ts'
 import type { OfferedList } from '../../store/election.ts'
 import type { DeskFolder } from '../../store/folder.ts'

@@ -1,7 +1,7 @@
 /** Keeps the list of voters that the clerk has imported but not accepted yet. */
 
 import { join } from 'node:path'
-import { deletePrivate } from '../../../office/voters/forget.ts'
+import { deletePrivate } from '../../../office/register/codes/forget.ts'
 import type { Journal } from '../../store/election.ts'
 import type { DeskElection } from '../situation.ts'
 

@@ -2,13 +2,13 @@
 
 import { withdrawnName } from '../../../../client/changes/index.ts'
 import { closingOf, type ElectionRecord } from '../../../../core/ledger/index.ts'
-import { type ChangePlan, planChange, planDraftWithdrawal } from '../../../office/changes/plan.ts'
-import { faultOfReason } from '../../../office/changes/requests.ts'
-import type { Candidate, Intent } from '../../../office/changes/scope.ts'
 import { isFailure } from '../../../office/error.ts'
 import { userText } from '../../../office/html.ts'
 import { fieldTime } from '../../../office/local-time.ts'
-import { readTime } from '../../../office/reading/times.ts'
+import { type ChangePlan, planChange, planDraftWithdrawal } from '../../../office/plans/changes/plan.ts'
+import { faultOfReason } from '../../../office/plans/changes/requests.ts'
+import type { Candidate, Intent } from '../../../office/plans/changes/scope.ts'
+import { readTime } from '../../../office/reading/tables/times.ts'
 import {
   ACTS,
   type Act,

@@ -12,10 +12,10 @@ import {
   statusOf,
   withdrawalsOf,
 } from '../../../../core/ledger/index.ts'
-import { electoratesWith } from '../../../office/changes/scope.ts'
-import { copyOf, originalOf, whyUncorrectable } from '../../../office/drafts/copy.ts'
 import type { Html } from '../../../office/html.ts'
-import { lineHtml } from '../../../office/report/custody.ts'
+import { lineHtml } from '../../../office/output/report/custody.ts'
+import { electoratesWith } from '../../../office/plans/changes/scope.ts'
+import { copyOf, originalOf, whyUncorrectable } from '../../../office/reading/drafts/copy.ts'
 import { decisionsOf } from '../../model/ending.ts'
 import { ownRecord } from '../../model/members.ts'
 import type { DeskElection } from '../../model/situation.ts'

@@ -4,7 +4,7 @@ import { companionOf, type WithCompanion } from '../../../../core/ledger/index.t
 import { loadTexts } from '../../../locales/compiled/changes.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { canShowTimesIn, machineTimeZone } from '../../../office/local-time.ts'
-import { isolated } from '../../../office/report/words.ts'
+import { isolated } from '../../../office/output/report/words.ts'
 import { previewFormatOf } from '../frame/format.ts'
 
 /** Returns the zone in which the desk shows and reads an election's changed times. */

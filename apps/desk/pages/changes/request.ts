@@ -3,9 +3,12 @@
 import { type ChangeWords, changeText } from '../../../../client/changes/index.ts'
 import { groupBy } from '../../../../core/base/index.ts'
 import { isPlanChange, isSameAct, isVoterChange, registrarsOf } from '../../../../core/ledger/index.ts'
-import { type AnyPlan, planCosigning, planRetraction } from '../../../office/changes/plan.ts'
-import { registrarIndex } from '../../../office/changes/requests.ts'
-import type { Family } from '../../../office/changes/scope.ts'
+import { isFailure } from '../../../office/error.ts'
+import { type Html, html, listed } from '../../../office/html.ts'
+import { lineHtml } from '../../../office/output/report/custody.ts'
+import { type AnyPlan, planCosigning, planRetraction } from '../../../office/plans/changes/plan.ts'
+import { registrarIndex } from '../../../office/plans/changes/requests.ts'
+import type { Family } from '../../../office/plans/changes/scope.ts'
 import {
   type AnyStatus,
   awaitedBy,
@@ -13,10 +16,7 @@ import {
   idOf,
   lapsesAt,
   waitingActs,
-} from '../../../office/changes/standing.ts'
-import { isFailure } from '../../../office/error.ts'
-import { type Html, html, listed } from '../../../office/html.ts'
-import { lineHtml } from '../../../office/report/custody.ts'
+} from '../../../office/reading/chain/standing.ts'
 import { familyAt } from '../../model/ending.ts'
 import { missedIn } from '../../model/paper/carried.ts'
 import { type DeskElection, loadElection } from '../../model/situation.ts'

@@ -1,11 +1,11 @@
 /** Shows any change, or the retraction from any request, on the signing page. */
 
 import { changeText } from '../../../../client/changes/index.ts'
-import { type AnyPlan, requireInTime, signChange } from '../../../office/changes/plan.ts'
-import { isChangeable } from '../../../office/changes/scope.ts'
 import { listed, userText } from '../../../office/html.ts'
-import { lineHtml } from '../../../office/report/custody.ts'
-import { signaturesUnder } from '../../../office/requests/signatures.ts'
+import { lineHtml } from '../../../office/output/report/custody.ts'
+import { type AnyPlan, requireInTime, signChange } from '../../../office/plans/changes/plan.ts'
+import { isChangeable } from '../../../office/plans/changes/scope.ts'
+import { signaturesUnder } from '../../../office/reading/chain/signatures.ts'
 import { actOf, scopeAt } from '../../model/changes/acts.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import type { Form } from '../forms.ts'

@@ -4,8 +4,8 @@
  */
 
 import { LANGUAGES } from '../../../locales/index.ts'
-import { isChangeable } from '../../../office/changes/scope.ts'
 import { html, userText } from '../../../office/html.ts'
+import { isChangeable } from '../../../office/plans/changes/scope.ts'
 import { draftProblems } from '../../model/draft.ts'
 import { isSent, saveDraft } from '../../model/draft-editing.ts'
 import type { DeskElection } from '../../model/situation.ts'

@@ -20,9 +20,9 @@ import { loadTexts as loadResults, type Texts as ResultTexts } from '../../../lo
 import { loadTexts } from '../../../locales/compiled/rules.ts'
 import { rangeValues } from '../../../locales/index.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
-import { lineHtml } from '../../../office/report/custody.ts'
-import { proseHtml } from '../../../office/report/drawing.ts'
-import { isolated } from '../../../office/report/words.ts'
+import { lineHtml } from '../../../office/output/report/custody.ts'
+import { proseHtml } from '../../../office/output/report/drawing.ts'
+import { isolated } from '../../../office/output/report/words.ts'
 import { organiserHtml, pictureHtml } from '../appearance/parts.ts'
 import type { Look } from '../appearance/shown.ts'
 import {

@@ -2,11 +2,11 @@
 
 import { isBeforeCount, namedMakerOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { PublicationPlan } from '../../../office/drafts/plan.ts'
 import { listed, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
 import { nameOf } from '../../../office/names.ts'
-import { nameKey } from '../../../office/voters/names.ts'
+import type { PublicationPlan } from '../../../office/plans/drafts/plan.ts'
+import { nameKey } from '../../../office/reading/voters/names.ts'
 import { draftProblems, lacksEligible } from '../../model/draft.ts'
 import { planDraft, sendDraft } from '../../model/publication.ts'
 import type { DeskElection } from '../../model/situation.ts'

@@ -1,8 +1,8 @@
 /** Finishes an interrupted publication, whose draft is final but whose files are not all on the network. */
 
 import { isRoster } from '../../../../core/ledger/index.ts'
-import { type PublicationPlan, publicationOf } from '../../../office/drafts/plan.ts'
-import { signPublication } from '../../../office/drafts/publish.ts'
+import { type PublicationPlan, publicationOf } from '../../../office/plans/drafts/plan.ts'
+import { signPublication } from '../../../office/plans/drafts/publish.ts'
 import { planDraft } from '../../model/publication.ts'
 import { type DeskElection, loadElection } from '../../model/situation.ts'
 import { planContext } from '../../model/surroundings.ts'

@@ -1,8 +1,14 @@
 /** The form fields for a majority, a threshold or a quorum. The draft stores each of them as one phrase. */
 import { BASE_PARTS } from '../../../../core/election/rules/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { BASE_WORDS, PART_WORDS, phraseOf, QUORUM_WORDS, wholeIn } from '../../../office/drafts/shares.ts'
 import type { Html } from '../../../office/html.ts'
+import {
+  BASE_WORDS,
+  PART_WORDS,
+  phraseOf,
+  QUORUM_WORDS,
+  wholeIn,
+} from '../../../office/reading/drafts/shares.ts'
 import { type DraftContent, fieldsIn, storedNumber, textIn } from '../../store/draft.ts'
 import type { Form } from '../forms.ts'
 import { block } from '../frame/components.ts'

@@ -1,11 +1,11 @@
 /** Finds the content from which an election is copied: this desk's draft, or else the certified record. */
 
 import { type ElectionRecord, isPollId, isRoster } from '../../../../core/ledger/index.ts'
-import { copyWithFiles } from '../../../office/appearance/copy.ts'
-import { contentFields } from '../../../office/drafts/copy.ts'
 import { fieldTime } from '../../../office/local-time.ts'
-import { audienceOf } from '../../../office/series/allot.ts'
-import type { CertifiedPapers } from '../../../office/series/papers.ts'
+import type { CertifiedPapers } from '../../../office/reading/chain/papers.ts'
+import { copyWithFiles } from '../../../office/reading/drafts/appearance/copy.ts'
+import { contentFields } from '../../../office/reading/drafts/copy.ts'
+import { audienceOf } from '../../../office/register/rolls/series/allot.ts'
 import { sentGroups } from '../../model/groups.ts'
 import { papersAt } from '../../model/members.ts'
 import type { NetworkCache } from '../../model/network-cache.ts'

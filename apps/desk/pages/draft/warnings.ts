@@ -2,7 +2,7 @@
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { isKeyGapLong } from '../../../office/key-gap.ts'
 import { clockAt, isMidnight } from '../../../office/local-time.ts'
-import { readTime } from '../../../office/reading/times.ts'
+import { readTime } from '../../../office/reading/tables/times.ts'
 import type { DraftContent } from '../../store/draft.ts'
 
 const DAY_MS = 86_400_000

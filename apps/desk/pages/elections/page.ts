@@ -17,7 +17,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { nameOf } from '../../../office/names.ts'
-import { requestsOf } from '../../../office/requests/requests.ts'
+import { requestsOf } from '../../../office/reading/chain/requests.ts'
 import { REQUESTS_READ_MAX } from '../../limits.ts'
 import { publishedPoll } from '../../model/groups.ts'
 import { singleMember } from '../../model/members.ts'

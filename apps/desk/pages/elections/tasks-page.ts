@@ -9,8 +9,8 @@ import {
   madeChanges,
   statusOf,
 } from '../../../../core/ledger/index.ts'
-import { isChangeable } from '../../../office/changes/scope.ts'
 import { type Html, html } from '../../../office/html.ts'
+import { isChangeable } from '../../../office/plans/changes/scope.ts'
 import { finishFollowUp } from '../../model/follow-ups.ts'
 import { type DeskElection, loadElection, takenId } from '../../model/situation.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'

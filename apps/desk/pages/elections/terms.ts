@@ -13,14 +13,14 @@ import {
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import { type Html, html, userText } from '../../../office/html.ts'
+import { isShortElection } from '../../../office/plans/drafts/terms.ts'
 import {
   type Difference,
   differencesOf,
   differenceValues,
   pathText,
-} from '../../../office/drafts/differences.ts'
-import { type Html, html, userText } from '../../../office/html.ts'
-import { isShortElection } from '../../../office/records/terms.ts'
+} from '../../../office/reading/drafts/differences.ts'
 import type { Look } from '../appearance/shown.ts'
 import { type DraftWords, questionsHtml, titleHtml } from '../draft/preview.ts'
 import {

@@ -1,5 +1,5 @@
 /** The page from which the clerk prints the declaration, and the file itself. */
-import { declarationPage as declarationFile } from '../../../office/report/declaration.ts'
+import { declarationPage as declarationFile } from '../../../office/output/report/declaration.ts'
 import { declarationId, declaredAt } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { familyIn } from '../../model/tasks/task.ts'

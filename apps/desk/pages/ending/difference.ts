@@ -1,8 +1,8 @@
 /** The form in which a registrar accepts uncertain ballots that could change a verdict. */
 import { uncertainLines } from '../../../../client/verdict/index.ts'
-import { type Contest, isVoidable } from '../../../office/ending/declaration.ts'
 import { userText } from '../../../office/html.ts'
-import { isolated } from '../../../office/report/words.ts'
+import { isolated } from '../../../office/output/report/words.ts'
+import { type Contest, isVoidable } from '../../../office/plans/ending/declaration.ts'
 import { actions, details, heading, lead, link, list, paragraph } from '../frame/components.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
 import { type FieldErrors, linkTo, type PageRequest, type Screen } from '../page.ts'

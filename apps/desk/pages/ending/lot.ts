@@ -1,8 +1,8 @@
 /** The form in which a registrar records the lot that was drawn for a tie, or leaves the tie open. */
 import * as z from 'zod'
 import { type OpenTie, withLot } from '../../../../client/verdict/index.ts'
-import type { Contest, DrawnLots } from '../../../office/ending/declaration.ts'
 import { html, listed, userText } from '../../../office/html.ts'
+import type { Contest, DrawnLots } from '../../../office/plans/ending/declaration.ts'
 import type { Form } from '../forms.ts'
 import { actions, details, heading, paragraph } from '../frame/components.ts'
 import { button, electionForm, hidden, selectField } from '../frame/fields.ts'

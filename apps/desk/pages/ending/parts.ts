@@ -2,9 +2,9 @@
 
 import { groupBy } from '../../../../core/base/index.ts'
 import { type ElectionRecord, seatOf, type WholeAct } from '../../../../core/ledger/index.ts'
-import { type AnyPlan, requireInTime, signChange } from '../../../office/changes/plan.ts'
-import { type AnyStatus, awaitedBy, idOf, waitingActs } from '../../../office/changes/standing.ts'
-import { signaturesUnder } from '../../../office/requests/signatures.ts'
+import { type AnyPlan, requireInTime, signChange } from '../../../office/plans/changes/plan.ts'
+import { signaturesUnder } from '../../../office/reading/chain/signatures.ts'
+import { type AnyStatus, awaitedBy, idOf, waitingActs } from '../../../office/reading/chain/standing.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { changeWords } from '../changes/parts.ts'
 import { requestHtml } from '../changes/request.ts'

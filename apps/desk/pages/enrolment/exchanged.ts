@@ -5,8 +5,8 @@
 
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { isVoid } from '../../../../core/ledger/index.ts'
-import { isShortExchange } from '../../../office/exchange/compare.ts'
 import type { Problem } from '../../../office/problem.ts'
+import { isShortExchange } from '../../../office/register/rolls/exchange/compare.ts'
 import { signExchanged } from '../../model/enrolment/signing.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { heldExchanges, livingExchanges } from '../../model/tasks/enrolment.ts'

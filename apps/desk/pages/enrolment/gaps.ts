@@ -6,10 +6,13 @@
 import { votesText } from '../../../../client/format/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { groupsWithoutExchange, votesWithoutExchange } from '../../../office/exchange/weights.ts'
 import { EXCHANGE_VOTERS_MIN } from '../../../office/limits.ts'
 import type { Problem } from '../../../office/problem.ts'
-import { statedScale } from '../../../office/voters/scale.ts'
+import { statedScale } from '../../../office/reading/voters/scale.ts'
+import {
+  groupsWithoutExchange,
+  votesWithoutExchange,
+} from '../../../office/register/rolls/exchange/weights.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { viewList } from '../../model/voters/list.ts'
 import type { MadeRoll } from '../../store/enrolment.ts'

@@ -2,10 +2,14 @@
 import { asResult, type Trust, validatorPages } from '../../../../client/index.ts'
 import { webAddress } from '../../../../network/index.ts'
 import { requireGenesis } from '../../../../node/home/home.ts'
-import { dictatedTrust } from '../../../office/checkpoint.ts'
-import { decodeInvitation, type Invitation, invitationPeers } from '../../../office/founding/invitation.ts'
 import { SITE_TIMEOUT_MS } from '../../../office/limits.ts'
 import { genesisPeers, withClient } from '../../../office/network.ts'
+import { dictatedTrust } from '../../../office/plans/founding/checkpoint.ts'
+import {
+  decodeInvitation,
+  type Invitation,
+  invitationPeers,
+} from '../../../office/plans/founding/invitation.ts'
 import { readSite } from '../../../office/site.ts'
 import type { DeskSettings } from '../../store/folder.ts'
 import type { Form } from '../forms.ts'

@@ -4,9 +4,9 @@
  */
 
 import { type Html, html, userText } from '../../../office/html.ts'
-import type { Recipient } from '../../../office/mail/recipients.ts'
-import { waitingAmong } from '../../../office/mail/send.ts'
-import { faultsOf, type Mailing, type MailText } from '../../../office/mail/text.ts'
+import type { Recipient } from '../../../office/output/mail/recipients.ts'
+import { waitingAmong } from '../../../office/output/mail/send.ts'
+import { faultsOf, type Mailing, type MailText } from '../../../office/output/mail/text.ts'
 import { votersTexts } from '../../languages.ts'
 import {
   type ElectionMail,

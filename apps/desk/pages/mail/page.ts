@@ -1,8 +1,8 @@
 /** The overview of an election's e-mails: the voters without an address, and the state of each mailing. */
 
 import { type Html, html, userText } from '../../../office/html.ts'
-import type { Mailing } from '../../../office/mail/text.ts'
 import { textOf } from '../../../office/message.ts'
+import type { Mailing } from '../../../office/output/mail/text.ts'
 import { checksMaker, type ElectionMail, loadMail, mailingsOf } from '../../model/mail.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
 import { bookOf } from '../../store/mail.ts'

@@ -2,7 +2,7 @@
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
-import type { Mailing } from '../../../office/mail/text.ts'
+import type { Mailing } from '../../../office/output/mail/text.ts'
 import type { ElectionMail } from '../../model/mail.ts'
 import type { Form } from '../forms.ts'
 import { type Content, linkButton, paragraph } from '../frame/components.ts'

@@ -5,7 +5,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { Html } from '../../../office/html.ts'
-import type { MailServer } from '../../../office/mail/server.ts'
+import type { MailServer } from '../../../office/output/mail/server.ts'
 import type { DeskFolder } from '../../store/folder.ts'
 import type { Form } from '../forms.ts'
 import { field } from '../frame/fields.ts'

@@ -4,9 +4,9 @@
  */
 
 import { userText } from '../../../office/html.ts'
-import { addressIn } from '../../../office/mail/addresses.ts'
-import type { Recipient } from '../../../office/mail/recipients.ts'
-import type { Mailing } from '../../../office/mail/text.ts'
+import type { Recipient } from '../../../office/output/mail/recipients.ts'
+import type { Mailing } from '../../../office/output/mail/text.ts'
+import { addressIn } from '../../../office/reading/voters/addresses/mail-addresses.ts'
 import { type ElectionMail, isReady, loadMail, mailingOf } from '../../model/mail.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { bookOf } from '../../store/mail.ts'

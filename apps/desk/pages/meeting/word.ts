@@ -4,20 +4,20 @@ import { isOnFloor, type Proceedings } from '../../../../client/index.ts'
 import { companionOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
-import { readRuled } from '../../../office/drafts/rules.ts'
-import { wholeIn } from '../../../office/drafts/shares.ts'
+import { textOf } from '../../../office/message.ts'
+import type { Session } from '../../../office/offices.ts'
+import { type Approved, approve, hashOfPlan } from '../../../office/plan.ts'
 import {
   planMotion,
   planWording,
   signMotion,
   signWording,
   type WordingPlan,
-} from '../../../office/meeting/acts.ts'
-import { motionDraft, type Wording, writtenQuestion } from '../../../office/meeting/drafts.ts'
-import { textOf } from '../../../office/message.ts'
-import type { Session } from '../../../office/offices.ts'
-import { type Approved, approve, hashOfPlan } from '../../../office/plan.ts'
-import { nameKey } from '../../../office/voters/names.ts'
+} from '../../../office/plans/meeting/acts.ts'
+import { motionDraft, type Wording, writtenQuestion } from '../../../office/plans/meeting/drafts.ts'
+import { readRuled } from '../../../office/reading/drafts/rules.ts'
+import { wholeIn } from '../../../office/reading/drafts/shares.ts'
+import { nameKey } from '../../../office/reading/voters/names.ts'
 import { meetingKeys, rollOfMotion, seatIn } from '../../model/meeting.ts'
 import { linesOf } from '../../store/draft.ts'
 import { fieldErrors } from '../draft/problems.ts'

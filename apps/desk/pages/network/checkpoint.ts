@@ -2,7 +2,7 @@
  * The form with which a clerk replaces the desk's checkpoint. It heals a desk that former validators have
  * deceived or stopped, because the desk by itself only extends its checkpoint.
  */
-import { dictatedTrust } from '../../../office/checkpoint.ts'
+import { dictatedTrust } from '../../../office/plans/founding/checkpoint.ts'
 import type { Form } from '../forms.ts'
 import { actions, type Content, details, paragraph } from '../frame/components.ts'
 import { button, field, postForm, VERBATIM } from '../frame/fields.ts'

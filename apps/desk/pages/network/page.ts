@@ -5,9 +5,9 @@
 
 import { floorOf, parsePageAddress } from '../../../../client/index.ts'
 import { networkIdOf, parseGenesis } from '../../../../core/ledger/index.ts'
-import { dictatedTrust, hasOtherValidators, presentId } from '../../../office/checkpoint.ts'
 import { type Html, html } from '../../../office/html.ts'
 import { knownPeers } from '../../../office/network.ts'
+import { dictatedTrust, hasOtherValidators, presentId } from '../../../office/plans/founding/checkpoint.ts'
 import { readSite } from '../../../office/site.ts'
 import { idText } from '../../../office/text.ts'
 import type { Form } from '../forms.ts'

@@ -5,9 +5,9 @@
 
 import { type Html, type Part, userText } from '../../../office/html.ts'
 import { type Message, textOf } from '../../../office/message.ts'
-import { labelOf } from '../../../office/voters/compare.ts'
-import { type Doubt, matchPaperList, readingDoubtsOf } from '../../../office/voters/paper-list.ts'
-import type { VoterList } from '../../../office/voters/voter-list.ts'
+import type { VoterList } from '../../../office/reading/voters/voter-list.ts'
+import { labelOf } from '../../../office/register/codes/compare.ts'
+import { type Doubt, matchPaperList, readingDoubtsOf } from '../../../office/register/turnout/paper-list.ts'
 import { recordsOf } from '../../model/members.ts'
 import { copiesAmong } from '../../model/paper/copies.ts'
 import type { DeskElectorate } from '../../model/paper/people.ts'

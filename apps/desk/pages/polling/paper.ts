@@ -16,7 +16,7 @@ import {
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { isFailure } from '../../../office/error.ts'
 import { type Html, html, listed, userText } from '../../../office/html.ts'
-import { takesUnstrikes } from '../../../office/voters/unstrike.ts'
+import { takesUnstrikes } from '../../../office/plans/voters/unstrike.ts'
 import { recordsOf } from '../../model/members.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'
 import { copiesAmong, dated, uncopiedVoters, votingNow } from '../../model/paper/copies.ts'

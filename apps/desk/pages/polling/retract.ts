@@ -2,7 +2,7 @@
 import { applies, takesStrikes } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
-import type { StrikePlan } from '../../../office/voters/strike.ts'
+import type { StrikePlan } from '../../../office/plans/voters/strike.ts'
 import { recordsOf } from '../../model/members.ts'
 import { unfinishedIn } from '../../model/paper/late.ts'
 import { planTickRetraction, signTickRetraction } from '../../model/paper/strike.ts'

@@ -1,10 +1,11 @@
 /** The page on which registrars take back a strike that is made. Each finds the voter in its own register. */
-import { type AnyPlan, changePlan } from '../../../office/changes/plan.ts'
-import { type AnyStatus, idOf } from '../../../office/changes/standing.ts'
+
 import { listed } from '../../../office/html.ts'
 import { Impossible } from '../../../office/impossible.ts'
 import { textOf } from '../../../office/message.ts'
-import { planUnstrike, takesUnstrikes } from '../../../office/voters/unstrike.ts'
+import { type AnyPlan, changePlan } from '../../../office/plans/changes/plan.ts'
+import { planUnstrike, takesUnstrikes } from '../../../office/plans/voters/unstrike.ts'
+import { type AnyStatus, idOf } from '../../../office/reading/chain/standing.ts'
 import { recordsOf } from '../../model/members.ts'
 import { boxesOf } from '../../model/paper/boxes.ts'
 import { uncheckedAmong } from '../../model/paper/checked.ts'

@@ -4,7 +4,7 @@ import { addFigures, type CertifiedPoll, gapOf } from '../../../../client/index.
 import { closingOf, isPollId } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { textOf } from '../../../office/message.ts'
-import { otherQuestionsMessage } from '../../../office/records/other-questions.ts'
+import { otherQuestionsMessage } from '../../../office/reading/chain/other-questions.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
 import { electionZone } from '../../model/situation.ts'

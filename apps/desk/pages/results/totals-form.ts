@@ -15,8 +15,8 @@ import {
   labelParts,
   type Row,
   rowScale,
-} from '../../../office/records/paper-figures.ts'
-import { doubtsAbout, isRefused } from '../../../office/records/paper-standing.ts'
+} from '../../../office/reading/ballots/paper-figures.ts'
+import { doubtsAbout, isRefused } from '../../../office/reading/chain/paper-standing.ts'
 import {
   numberIn,
   numbersIn,

@@ -12,7 +12,7 @@ import {
   labelParts,
   type Row,
   rowScale,
-} from '../../../office/records/paper-figures.ts'
+} from '../../../office/reading/ballots/paper-figures.ts'
 import { paragraph, stack } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
 

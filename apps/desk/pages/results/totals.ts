@@ -4,9 +4,9 @@
  */
 
 import { agreedTotals, statusOf } from '../../../../core/ledger/index.ts'
-import { sheetOf } from '../../../office/records/paper-figures.ts'
-import { readPaperRankings } from '../../../office/records/paper-files.ts'
-import { fateOf, lastTotals } from '../../../office/records/paper-standing.ts'
+import { sheetOf } from '../../../office/reading/ballots/paper-figures.ts'
+import { readPaperRankings } from '../../../office/reading/ballots/paper-files.ts'
+import { fateOf, lastTotals } from '../../../office/reading/chain/paper-standing.ts'
 import { ownRecord } from '../../model/members.ts'
 import { hasNoPaper } from '../../model/paper/strike.ts'
 import {

@@ -3,8 +3,8 @@
  * unless the key was already due when the printer signed the roll.
  */
 import { isVoid } from '../../../../core/ledger/index.ts'
-import { planReturnKeys, signReturnKeys } from '../../../office/voters/return-key.ts'
-import { testTrustees } from '../../../office/voters/trustees-test.ts'
+import { planReturnKeys, signReturnKeys } from '../../../office/plans/rolls/return-key.ts'
+import { testTrustees } from '../../../office/plans/rolls/trustees-test.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { electionPage } from '../elections/election-page.ts'

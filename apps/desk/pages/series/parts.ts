@@ -4,8 +4,8 @@ import { type ElectionRecord, membershipOf } from '../../../../core/ledger/index
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, listed, type Part, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
-import { type Allotment, audienceOf } from '../../../office/series/allot.ts'
-import type { CertifiedPapers } from '../../../office/series/papers.ts'
+import type { CertifiedPapers } from '../../../office/reading/chain/papers.ts'
+import { type Allotment, audienceOf } from '../../../office/register/rolls/series/allot.ts'
 import { type Members, ownRecord } from '../../model/members.ts'
 import {
   type Content,

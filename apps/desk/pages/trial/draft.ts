@@ -6,9 +6,9 @@ import { methodOf, shownQuestion } from '../../../../client/index.ts'
 import type { AnyQuestion } from '../../../../core/election/index.ts'
 import { faultOfLines } from '../../../../core/election/return-codes/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { isYes } from '../../../office/drafts/provisions.ts'
-import { type RuledQuestions, splitRule } from '../../../office/drafts/rules.ts'
-import { readTime } from '../../../office/reading/times.ts'
+import { isYes } from '../../../office/reading/drafts/provisions.ts'
+import { type RuledQuestions, splitRule } from '../../../office/reading/drafts/rules.ts'
+import { readTime } from '../../../office/reading/tables/times.ts'
 import type { TrialElection, TrialQuestion } from '../../../pages/index.ts'
 import {
   accessOf,

@@ -5,7 +5,7 @@
 
 import { companionOf } from '../../../../core/ledger/index.ts'
 import type { Session } from '../../../office/offices.ts'
-import { replacementProblems } from '../../../office/voters/maker.ts'
+import { replacementProblems } from '../../../office/plans/rolls/maker.ts'
 import { ownRecord } from '../../model/members.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { foreignRolls, mayMakeCodes, type Task, tasksOf } from '../../model/tasks/index.ts'

@@ -1,6 +1,7 @@
 /** Asks whether the paper ballots of a copy's original still count, before a registrar signs the roll. */
-import { earlierPaperVoters } from '../../../office/ending/release.ts'
+
 import type { Plan } from '../../../office/plan.ts'
+import { earlierPaperVoters } from '../../../office/plans/ending/release.ts'
 import { originalsOf, ownRecord } from '../../model/members.ts'
 import { settleEarlierPaper } from '../../model/paper/strike.ts'
 import type { DeskElection } from '../../model/situation.ts'

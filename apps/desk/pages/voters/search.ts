@@ -1,8 +1,8 @@
 /** Draws the search for a voter by name, for letters, e-mails and changes. */
 
 import type { Html } from '../../../office/html.ts'
-import type { Person } from '../../../office/voters/directory.ts'
-import { nameKey } from '../../../office/voters/names.ts'
+import type { Person } from '../../../office/reading/voters/directory.ts'
+import { nameKey } from '../../../office/reading/voters/names.ts'
 import { actions, type Content, list, paragraph, stack } from '../frame/components.ts'
 import { button, field } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'

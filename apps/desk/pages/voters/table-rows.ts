@@ -5,9 +5,9 @@
  * Reminders are left out too, because one of them goes only to people who have not voted.
  */
 import { LETTERS_IN_FILE_MAX } from '../../../office/limits.ts'
-import type { MailRecord } from '../../../office/mail/record.ts'
-import { type Doubt, doubtsByVoter } from '../../../office/voters/doubts.ts'
-import type { Voter, VoterList } from '../../../office/voters/voter-list.ts'
+import type { MailRecord } from '../../../office/output/mail/record.ts'
+import { type Doubt, doubtsByVoter } from '../../../office/reading/voters/doubts.ts'
+import type { Voter, VoterList } from '../../../office/reading/voters/voter-list.ts'
 import { paperElectorateOf, registerOf } from '../../model/paper/people.ts'
 import { type RegisteredVoter, searchKey } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'

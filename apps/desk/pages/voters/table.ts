@@ -5,7 +5,7 @@
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, listed, type Part, userText } from '../../../office/html.ts'
-import type { VoterList } from '../../../office/voters/voter-list.ts'
+import type { VoterList } from '../../../office/reading/voters/voter-list.ts'
 import { TABLE_ROWS_MAX } from '../../limits.ts'
 import { looksLikeCode, searchWords } from '../../model/paper/search.ts'
 import type { DeskElection } from '../../model/situation.ts'

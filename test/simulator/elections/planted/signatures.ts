@@ -45,7 +45,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
     rule: 'a registrar compares the people of a roll',
     edits: [
       {
-        file: 'apps/office/voters/compare.ts',
+        file: 'apps/office/register/codes/compare.ts',
         find: 'if (strangers.length + missing.length + reweighted.length > 0)',
         replace: 'if (register.length !== list.length)',
       },

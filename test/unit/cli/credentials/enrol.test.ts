@@ -7,7 +7,7 @@ import { earlierEntry, writeEnrolmentFile } from '../../../../apps/cli/credentia
 import { logInResultIn, OTHER_NONCE } from '../../../../apps/cli/credentials/redirect-server.ts'
 import type { EvidenceHead } from '../../../../apps/enrolment/evidence/file.ts'
 import { LATE_ENTRY_MS } from '../../../../apps/enrolment/limits.ts'
-import { enrolmentLine } from '../../../../apps/office/voters/enrolments-file.ts'
+import { enrolmentLine } from '../../../../apps/office/register/codes/enrolments-file.ts'
 import { parseNotice, parseReceipt } from '../../../../client/enrolment/answers.ts'
 import { doubtsIn, type HandedIn } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'

@@ -5,7 +5,7 @@ import { BALLOTS_PER_ORDER, MAX_PREPARED_BALLOTS } from '../../../../apps/cli/li
 import { decodeBallotFile, encodeBallotFile, type Purpose } from '../../../../apps/cli/load/ballot-file.ts'
 import { makeBallots, purposeOf } from '../../../../apps/cli/load/prepare.ts'
 import { writeNewFileOf } from '../../../../apps/office/files.ts'
-import { randomChoice } from '../../../../apps/office/voters/random-choice.ts'
+import { randomChoice } from '../../../../apps/office/random-choice.ts'
 import { uncountableIn } from '../../../../client/questions/method.ts'
 import { concat, concatAll, toHex, unwrap } from '../../../../core/base/index.ts'
 import { METHODS } from '../../../../core/election/counting/index.ts'

@@ -3,8 +3,8 @@
  */
 import { strict as assert } from 'node:assert'
 import { foundersOf } from '../../../../apps/office/names.ts'
-import { electionText } from '../../../../apps/office/records/election-text.ts'
-import { resultText } from '../../../../apps/office/records/result-text.ts'
+import { electionText } from '../../../../apps/office/output/text/election-text.ts'
+import { resultText } from '../../../../apps/office/output/text/result-text.ts'
 import { countNumbers } from '../../../../client/counting/index.ts'
 import {
   addFigures,

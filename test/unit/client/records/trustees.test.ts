@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { foundersOf } from '../../../../apps/office/names.ts'
-import { electionJson, electionText, whyNoResult } from '../../../../apps/office/records/election-text.ts'
+import { electionJson, electionText, whyNoResult } from '../../../../apps/office/output/text/election-text.ts'
 import {
   type CertifiedElection,
   ceremonyText,

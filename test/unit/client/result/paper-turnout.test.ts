@@ -1,8 +1,8 @@
 /** Each number of a turnout counts the voters that its label names. */
 import assert from 'node:assert/strict'
 import { foundersOf } from '../../../../apps/office/names.ts'
-import { electionText } from '../../../../apps/office/records/election-text.ts'
-import { resultSections } from '../../../../apps/office/report/result.ts'
+import { resultSections } from '../../../../apps/office/output/report/result.ts'
+import { electionText } from '../../../../apps/office/output/text/election-text.ts'
 import { pollScreen } from '../../../../apps/pages/results/poll.ts'
 import type { CertifiedElection, CertifiedGenesis } from '../../../../client/index.ts'
 import { electionCeremony } from '../../../../core/ledger/index.ts'

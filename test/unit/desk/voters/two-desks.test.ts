@@ -3,7 +3,7 @@
 import { strict as assert } from 'node:assert'
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { readRoll } from '../../../../apps/office/voters/roll.ts'
+import { readRoll } from '../../../../apps/office/register/codes/roll.ts'
 import type { Transaction } from '../../../../core/ledger/index.ts'
 import { atADesk, type DeskScene, PASSPHRASE as passphrase } from '../../../support/desk/desk.ts'
 import { formFields } from '../../../support/desk/desk-drafts.ts'

@@ -1,9 +1,9 @@
 /** What an audit says about the votes for lists, rankings and grades. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { auditedResult } from '../../../../apps/office/audit/results.ts'
-import { archiveFacts } from '../../../../apps/office/report/archive.ts'
-import { reportPage } from '../../../../apps/office/report/page.ts'
+import { archiveFacts } from '../../../../apps/office/output/report/archive.ts'
+import { reportPage } from '../../../../apps/office/output/report/page.ts'
+import { auditedResult } from '../../../../apps/office/reading/archives/results.ts'
 import { auditArchive } from '../../../../core/election/index.ts'
 import type { NumbersQuestion } from '../../../../core/election/internal.ts'
 import { htmlFaults } from '../../../support/desk/html.ts'

@@ -1,18 +1,18 @@
 import { strict as assert } from 'node:assert'
-import { budgetText, budgetView } from '../../../../apps/office/budgets/budget-text.ts'
+import { orFail } from '../../../../apps/office/error.ts'
+import { budgetText, budgetView } from '../../../../apps/office/output/text/budget-text.ts'
 import {
   type BudgetCount,
   type BudgetOptions,
   countBudget,
-} from '../../../../apps/office/budgets/count-budget.ts'
-import { NUMBER_MAX, PROJECTS_MAX } from '../../../../apps/office/budgets/limits.ts'
-import { type Budget, readPabulib } from '../../../../apps/office/budgets/read.ts'
+} from '../../../../apps/office/reading/budgets/count-budget.ts'
+import { NUMBER_MAX, PROJECTS_MAX } from '../../../../apps/office/reading/budgets/limits.ts'
+import { type Budget, readPabulib } from '../../../../apps/office/reading/budgets/read.ts'
 import {
   countedPabulib,
   type ElectionBudget,
   electionPabulib,
-} from '../../../../apps/office/budgets/write.ts'
-import { orFail } from '../../../../apps/office/error.ts'
+} from '../../../../apps/office/reading/budgets/write.ts'
 import { fundProjects } from '../../../../core/election/verdict/index.ts'
 
 const TOWN = `META

@@ -1,8 +1,12 @@
 /** Files that can be misread so that another answer wins. Each is read as its author meant it, or refused. */
 import { strict as assert } from 'node:assert'
-import { type KnownOptions, prepared, readKnownBallots } from '../../../../apps/office/counting/known.ts'
-import { refusing } from '../../../../apps/office/counting/rankings.ts'
-import { type ReadRankingsOptions, readRankings } from '../../../../apps/office/counting/read.ts'
+import {
+  type KnownOptions,
+  prepared,
+  readKnownBallots,
+} from '../../../../apps/office/reading/ballots/known.ts'
+import { refusing } from '../../../../apps/office/reading/ballots/rankings.ts'
+import { type ReadRankingsOptions, readRankings } from '../../../../apps/office/reading/ballots/read.ts'
 import { unwrap, utf8 } from '../../../../core/base/index.ts'
 
 type Options = Partial<KnownOptions> & ReadRankingsOptions

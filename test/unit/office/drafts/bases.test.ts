@@ -1,9 +1,9 @@
 /** Bases, answers that cannot win and cents, from a draft file to its verdict. */
 import { strict as assert } from 'node:assert'
-import { readDraft } from '../../../../apps/office/drafts/draft-file.ts'
-import { draftPreview } from '../../../../apps/office/drafts/preview.ts'
-import { collected } from '../../../../apps/office/drafts/problems.ts'
-import { ruledIn } from '../../../../apps/office/drafts/rules.ts'
+import { draftPreview } from '../../../../apps/office/plans/drafts/preview.ts'
+import { readDraft } from '../../../../apps/office/reading/drafts/draft-file.ts'
+import { collected } from '../../../../apps/office/reading/drafts/problems.ts'
+import { ruledIn } from '../../../../apps/office/reading/drafts/rules.ts'
 import { decide, ENGLISH_VERDICTS, resultView } from '../../../../client/verdict/index.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import {

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { readDraft, readTime } from '../../../../apps/office/drafts/draft-file.ts'
-import { draftPreview } from '../../../../apps/office/drafts/preview.ts'
+import { draftPreview } from '../../../../apps/office/plans/drafts/preview.ts'
+import { readDraft, readTime } from '../../../../apps/office/reading/drafts/draft-file.ts'
 import { toHex, unwrap } from '../../../../core/base/index.ts'
 import { isStrictPublicKey } from '../../../../core/crypto/index.ts'
 import { provisionsOf } from '../../../../core/ledger/index.ts'

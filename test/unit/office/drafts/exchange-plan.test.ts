@@ -1,17 +1,17 @@
 import { strict as assert } from 'node:assert'
-import { readDraft } from '../../../../apps/office/drafts/draft-file.ts'
+import { readDraft } from '../../../../apps/office/reading/drafts/draft-file.ts'
 import {
   contentOf,
   exchangeDrafts,
   exchangeWarnings,
   uuidOfContents,
-} from '../../../../apps/office/drafts/exchange-drafts.ts'
-import { withoutExchange } from '../../../../apps/office/drafts/exchange-field.ts'
+} from '../../../../apps/office/reading/drafts/exchange-drafts.ts'
+import { withoutExchange } from '../../../../apps/office/reading/drafts/exchange-field.ts'
 import {
   type ExchangePlan,
   type ExchangeSurroundings,
   planExchanges,
-} from '../../../../apps/office/drafts/exchange-plan.ts'
+} from '../../../../apps/office/reading/drafts/exchange-plan.ts'
 import { ok, toHex, unwrap } from '../../../../core/base/index.ts'
 import { sha256 } from '../../../../core/crypto/index.ts'
 import { exchangeIn, exchangeUuid } from '../../../../core/election/internal.ts'

@@ -1,10 +1,10 @@
 /** The times of an exchange leave room for trustees that miss their turns. */
 
 import { strict as assert } from 'node:assert'
-import { exchangeProblems, exchangeWarnings } from '../../../../apps/office/drafts/exchange-drafts.ts'
-import type { ExchangeFields } from '../../../../apps/office/drafts/exchange-field.ts'
-import * as plans from '../../../../apps/office/drafts/exchange-plan.ts'
 import { textOf } from '../../../../apps/office/message.ts'
+import { exchangeProblems, exchangeWarnings } from '../../../../apps/office/reading/drafts/exchange-drafts.ts'
+import type { ExchangeFields } from '../../../../apps/office/reading/drafts/exchange-field.ts'
+import * as plans from '../../../../apps/office/reading/drafts/exchange-plan.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { type ElectionDraft, mixingTurnMs } from '../../../../core/ledger/index.ts'
 import { aDraft, aGenesis, aTrustee } from '../../../support/ledger/ledger-builders.ts'

@@ -1,10 +1,10 @@
 /** The plan of a publication, and the differences of a corrected copy. */
 import { strict as assert } from 'node:assert'
-import { differencesOf } from '../../../../apps/office/drafts/differences.ts'
-import type { PublicationPlan } from '../../../../apps/office/drafts/plan.ts'
-import { planPublication } from '../../../../apps/office/drafts/plan.ts'
 import { hashOfPlan } from '../../../../apps/office/plan.ts'
+import type { PublicationPlan } from '../../../../apps/office/plans/drafts/plan.ts'
+import { planPublication } from '../../../../apps/office/plans/drafts/plan.ts'
 import { problemLine } from '../../../../apps/office/problem.ts'
+import { differencesOf } from '../../../../apps/office/reading/drafts/differences.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import type { ElectionRecord } from '../../../../core/ledger/index.ts'
 import { draftBody } from '../../../../core/ledger/index.ts'

@@ -2,8 +2,8 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { addressLines } from '../../../../apps/office/letters/address.ts'
-import { ADDRESS_PARTS } from '../../../../apps/office/letters/address-roles.ts'
+import { addressLines } from '../../../../apps/office/reading/voters/addresses/address.ts'
+import { ADDRESS_PARTS } from '../../../../apps/office/reading/voters/addresses/address-roles.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { runCommand } from '../../cli/command-line.ts'
 

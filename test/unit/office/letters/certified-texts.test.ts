@@ -2,10 +2,14 @@
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { loadElection } from '../../../../apps/office/letters/election-file.ts'
-import { loadBack, sheetsField } from '../../../../apps/office/letters/sheets.ts'
+import { loadElection } from '../../../../apps/office/output/letters/election-file.ts'
+import { loadBack, sheetsField } from '../../../../apps/office/output/letters/sheets.ts'
+import {
+  returnSecretsIn,
+  secretOf,
+  writeReturnSecret,
+} from '../../../../apps/office/register/codes/return-secret.ts'
 import { toJson } from '../../../../apps/office/text.ts'
-import { returnSecretsIn, secretOf, writeReturnSecret } from '../../../../apps/office/voters/return-secret.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { digitsOf } from '../../../../core/election/return-codes/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'

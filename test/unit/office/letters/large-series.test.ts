@@ -2,9 +2,9 @@
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { loadElection } from '../../../../apps/office/letters/election-file.ts'
 import { DRAFT_BYTES_MAX } from '../../../../apps/office/limits.ts'
-import { loadPapers } from '../../../../apps/office/series/papers.ts'
+import { loadElection } from '../../../../apps/office/output/letters/election-file.ts'
+import { loadPapers } from '../../../../apps/office/reading/chain/papers.ts'
 import { toJson } from '../../../../apps/office/text.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 

@@ -6,17 +6,17 @@ import { strict as assert } from 'node:assert'
 import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import decodeQR from 'qr/decode.js'
-import { readLanguage, timeWriter } from '../../../../apps/office/letters/language.ts'
-import { LETTERS_END, letter, lettersHead } from '../../../../apps/office/letters/page.ts'
-import { readTemplate } from '../../../../apps/office/letters/template.ts'
-import { templatesWith } from '../../../../apps/office/letters/texts.ts'
 import {
   ELECTION_NAME_LENGTH_MAX,
   LETTERS_IN_FILE_MAX,
   TEMPLATE_BYTES_MAX,
   WHERE_LENGTH_MAX,
 } from '../../../../apps/office/limits.ts'
-import { issueCredentials } from '../../../../apps/office/voters/credentials.ts'
+import { readLanguage, timeWriter } from '../../../../apps/office/output/letters/language.ts'
+import { LETTERS_END, letter, lettersHead } from '../../../../apps/office/output/letters/page.ts'
+import { readTemplate } from '../../../../apps/office/output/letters/template.ts'
+import { templatesWith } from '../../../../apps/office/output/letters/texts.ts'
+import { issueCredentials } from '../../../../apps/office/register/codes/credentials.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { publicCredentialsJson } from '../../../../core/election/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'

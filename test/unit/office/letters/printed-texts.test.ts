@@ -1,8 +1,8 @@
 /** Registrars refuse the texts that a letter cannot print clearly. */
 import { strict as assert } from 'node:assert'
-import { faultOfQuestions, returnCodesFault } from '../../../../apps/office/drafts/return-codes.ts'
-import { pagedLetter } from '../../../../apps/office/letters/back.ts'
 import { textOf } from '../../../../apps/office/message.ts'
+import { pagedLetter } from '../../../../apps/office/output/letters/back.ts'
+import { faultOfQuestions, returnCodesFault } from '../../../../apps/office/reading/drafts/return-codes.ts'
 
 const asking = (answers: readonly string[]) => [{ question: 'Who?', answers, blank: false, min: 1, max: 1 }]
 const flag = (region: string): string =>

@@ -1,6 +1,6 @@
 /** Which addresses a returned e-mail names as failed. */
 import { strict as assert } from 'node:assert'
-import { failedAddresses, innocentAddresses } from '../../../../apps/office/mail/returned.ts'
+import { failedAddresses, innocentAddresses } from '../../../../apps/office/output/mail/returned.ts'
 
 const failedIn = (text: string): readonly string[] => [...failedAddresses(text, 'Ask clerk@club.example.')]
 const report = (name: string, action: string): string =>

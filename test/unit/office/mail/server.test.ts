@@ -1,13 +1,13 @@
 /** One connection to a mail server: what arrives there, and what is said when it refuses. */
 import { strict as assert } from 'node:assert'
 import { hostname } from 'node:os'
-import { addressesIn, addressKey } from '../../../../apps/office/mail/addresses.ts'
 import {
   connectionOptions,
   greetingName,
   MailConnection,
   type MailServer,
-} from '../../../../apps/office/mail/server.ts'
+} from '../../../../apps/office/output/mail/server.ts'
+import { addressesIn, addressKey } from '../../../../apps/office/reading/voters/addresses/mail-addresses.ts'
 import { aMailServer, refusal, type TestMailServer } from '../../../support/office/mail-server.ts'
 
 const MAIL = { subject: 'Vote', text: 'Good day' }

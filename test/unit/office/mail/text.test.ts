@@ -1,7 +1,7 @@
 /** The texts of e-mails, and the addresses in lists and returned messages. */
 import { strict as assert } from 'node:assert'
-import { addressesIn, addressIn } from '../../../../apps/office/mail/addresses.ts'
-import { faultsOf, quotedName, writeMail } from '../../../../apps/office/mail/text.ts'
+import { faultsOf, quotedName, writeMail } from '../../../../apps/office/output/mail/text.ts'
+import { addressesIn, addressIn } from '../../../../apps/office/reading/voters/addresses/mail-addresses.ts'
 import { ELECTION as election, settingsOf, withMail } from '../../../support/desk/mail-desk.ts'
 import { seenIn } from '../../../support/desk/registrar.ts'
 

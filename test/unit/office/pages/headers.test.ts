@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { headerFaults } from '../../../../apps/office/pages/headers.ts'
+import { headerFaults } from '../../../../apps/office/output/pages/headers.ts'
 
 const POLICY =
   "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self' https://a.example"

@@ -1,8 +1,8 @@
 import { strict as assert } from 'node:assert'
 import { personOf } from '../../../../apps/enrolment/entries/entry.ts'
 import { People } from '../../../../apps/enrolment/entries/people.ts'
-import { electorateOf, matchPaperList } from '../../../../apps/office/voters/paper-list.ts'
-import { readVoterList, type Voter } from '../../../../apps/office/voters/voter-list.ts'
+import { readVoterList, type Voter } from '../../../../apps/office/reading/voters/voter-list.ts'
+import { electorateOf, matchPaperList } from '../../../../apps/office/register/turnout/paper-list.ts'
 import { unwrap, utf8 } from '../../../../core/base/index.ts'
 import { anOds, anXlsx, type Cell, edited } from '../../../support/office/workbooks.ts'
 

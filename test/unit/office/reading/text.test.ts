@@ -1,7 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { strToU8, zipSync } from 'fflate'
-import { readTextBytes } from '../../../../apps/office/reading/text.ts'
+import { readTextBytes } from '../../../../apps/office/encodings/decode-text.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 
 interface NameList {

@@ -1,7 +1,11 @@
 /** What may be wrong with totals of paper ballots, and how far the registrars are with them. */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
-import { doubtsAbout, paperStanding, revealsVotes } from '../../../../apps/office/records/paper-standing.ts'
+import {
+  doubtsAbout,
+  paperStanding,
+  revealsVotes,
+} from '../../../../apps/office/reading/chain/paper-standing.ts'
 import type { PaperTotals } from '../../../../core/ledger/index.ts'
 import { checkTransaction } from '../../../../core/ledger/index.ts'
 import {

@@ -2,8 +2,12 @@
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { readList } from '../../../../apps/office/reading/read.ts'
-import { resultFileOf, type SaveOptions, saveResult } from '../../../../apps/office/records/result-file.ts'
+import {
+  resultFileOf,
+  type SaveOptions,
+  saveResult,
+} from '../../../../apps/office/output/results/result-file.ts'
+import { readList } from '../../../../apps/office/reading/tables/read.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { figuresWithoutPaper, ruledFigures } from '../../../support/client/ruled-figures.ts'

@@ -1,8 +1,8 @@
 /** A result in a terminal and in `--json`. */
 import { strict as assert } from 'node:assert'
-import { ballotsText } from '../../../../apps/office/records/election-text.ts'
-import { barText } from '../../../../apps/office/records/result-drawing.ts'
-import { resultFields, resultText } from '../../../../apps/office/records/result-text.ts'
+import { ballotsText } from '../../../../apps/office/output/text/election-text.ts'
+import { resultFields, resultText } from '../../../../apps/office/output/text/result-text.ts'
+import { barText } from '../../../../apps/office/terminal/result-drawing.ts'
 import { decide, decisionJson } from '../../../../client/verdict/index.ts'
 import { figuresWithoutPaper, ruledFigures } from '../../../support/client/ruled-figures.ts'
 import { aTalliedStage, stageRecord } from '../../../support/ledger/ceremony-stage.ts'

@@ -4,8 +4,8 @@ import { strict as assert } from 'node:assert'
 import { readdir, readFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { PLACES } from '../../../../apps/desk/store/places.ts'
-import { comparePeople } from '../../../../apps/office/voters/compare.ts'
-import { heldExchanges } from '../../../../apps/office/voters/fixed-registers.ts'
+import { comparePeople } from '../../../../apps/office/register/codes/compare.ts'
+import { heldExchanges } from '../../../../apps/office/register/codes/fixed-registers.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import {
   compareCredentials,

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { readCredentials } from '../../../../apps/office/voters/credentials-file.ts'
+import { readCredentials } from '../../../../apps/office/register/codes/credentials-file.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { createCredential } from '../../../../core/election/index.ts'
 import { seededRandom } from '../../../support/ledger/ledger-builders.ts'

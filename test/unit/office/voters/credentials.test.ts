@@ -1,9 +1,14 @@
 import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { entriesOf, tableOf, writeIssued, writeRoll } from '../../../../apps/office/voters/credentials.ts'
-import { readCredentials, readHolders } from '../../../../apps/office/voters/credentials-file.ts'
-import { readVoterList } from '../../../../apps/office/voters/voter-list.ts'
+import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
+import {
+  entriesOf,
+  tableOf,
+  writeIssued,
+  writeRoll,
+} from '../../../../apps/office/register/codes/credentials.ts'
+import { readCredentials, readHolders } from '../../../../apps/office/register/codes/credentials-file.ts'
 import { concatAll, fromHex, unwrap } from '../../../../core/base/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { releasedFiles } from '../../../support/releases/old-database.ts'

@@ -1,9 +1,9 @@
 import { strict as assert } from 'node:assert'
 import { NAMED_IN_WARNING_MAX } from '../../../../apps/office/limits.ts'
-import { addressesIn } from '../../../../apps/office/mail/addresses.ts'
 import { textOf } from '../../../../apps/office/message.ts'
-import { doubtsOf, postalDoubtsOf } from '../../../../apps/office/voters/doubts.ts'
-import { readVoterList } from '../../../../apps/office/voters/voter-list.ts'
+import { addressesIn } from '../../../../apps/office/reading/voters/addresses/mail-addresses.ts'
+import { doubtsOf, postalDoubtsOf } from '../../../../apps/office/reading/voters/doubts.ts'
+import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
 import { unwrap, utf8 } from '../../../../core/base/index.ts'
 
 function warningsOf(text: string): string {

@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { readEnrolments } from '../../../../apps/office/voters/enrolments-file.ts'
+import { readEnrolments } from '../../../../apps/office/register/codes/enrolments-file.ts'
 import { toHex, unwrap } from '../../../../core/base/index.ts'
 
 const ENTRIES = ['Zoë Müller', 'Sato, Hanako'].map((name, i) => ({

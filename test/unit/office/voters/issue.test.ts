@@ -1,6 +1,6 @@
 /** New private credentials, also for one of several exchanges. */
 import { strict as assert } from 'node:assert'
-import { inAdvance, issueOnThreads } from '../../../../apps/office/voters/issue.ts'
+import { inAdvance, issueOnThreads } from '../../../../apps/office/register/codes/issue.ts'
 import { credentialSecret, publicCredentials } from '../../../../core/election/index.ts'
 import { groupOf } from '../../../../core/election/internal.ts'
 

@@ -6,9 +6,9 @@ import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { confirmPaperList } from '../../../../apps/cli/roll/strike.ts'
-import { enrolmentLine, readEnrolments } from '../../../../apps/office/voters/enrolments-file.ts'
-import { readRegister } from '../../../../apps/office/voters/register.ts'
-import { readVoterList } from '../../../../apps/office/voters/voter-list.ts'
+import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
+import { enrolmentLine, readEnrolments } from '../../../../apps/office/register/codes/enrolments-file.ts'
+import { readRegister } from '../../../../apps/office/register/codes/register.ts'
 import { csvLine, toHex, unwrap } from '../../../../core/base/index.ts'
 import {
   createCredential,

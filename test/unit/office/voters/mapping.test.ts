@@ -1,10 +1,10 @@
 import { strict as assert } from 'node:assert'
-import { allot } from '../../../../apps/office/series/allot.ts'
 import {
   readVoterList,
   type VoterList,
   type VoterOptions,
-} from '../../../../apps/office/voters/voter-list.ts'
+} from '../../../../apps/office/reading/voters/voter-list.ts'
+import { allot } from '../../../../apps/office/register/rolls/series/allot.ts'
 import { unwrap, utf8 } from '../../../../core/base/index.ts'
 import type { PaperSeries } from '../../../../core/election/rules/index.ts'
 

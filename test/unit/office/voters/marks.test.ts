@@ -1,7 +1,7 @@
 /** Status columns that say who has come to a polling station. */
 import { strict as assert } from 'node:assert'
-import { areMarks } from '../../../../apps/office/voters/proposal/marks.ts'
-import { groupValues } from '../../../../apps/office/voters/values.ts'
+import { areMarks } from '../../../../apps/office/reading/voters/proposal/marks.ts'
+import { groupValues } from '../../../../apps/office/reading/voters/values.ts'
 
 const hasMarks = (cells: string): boolean => areMarks([...groupValues(cells.split(',')).values()])
 

@@ -3,7 +3,7 @@ import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { confirmPaperList } from '../../../../apps/cli/roll/strike.ts'
-import type { PaperVoter } from '../../../../apps/office/voters/paper-voters.ts'
+import type { PaperVoter } from '../../../../apps/office/register/turnout/paper-voters.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import {
   createPaperCode,

@@ -5,9 +5,9 @@ import { mkdir, writeFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { confirmPaperList } from '../../../../apps/cli/roll/strike.ts'
 import { orFail } from '../../../../apps/office/error.ts'
-import { electorateOf, matchPaperList } from '../../../../apps/office/voters/paper-list.ts'
-import type { PaperVoter } from '../../../../apps/office/voters/paper-voters.ts'
-import { readVoterList } from '../../../../apps/office/voters/voter-list.ts'
+import { readVoterList } from '../../../../apps/office/reading/voters/voter-list.ts'
+import { electorateOf, matchPaperList } from '../../../../apps/office/register/turnout/paper-list.ts'
+import type { PaperVoter } from '../../../../apps/office/register/turnout/paper-voters.ts'
 import { toHex, unwrap, utf8 } from '../../../../core/base/index.ts'
 import {
   compareCredentials,

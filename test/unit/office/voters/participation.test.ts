@@ -3,7 +3,10 @@ import { strict as assert } from 'node:assert'
 import { copyFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { withNetwork } from '../../../../apps/cli/connect.ts'
-import { type Participant, readParticipation } from '../../../../apps/office/voters/participation.ts'
+import {
+  type Participant,
+  readParticipation,
+} from '../../../../apps/office/register/turnout/participation.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { publicCredential } from '../../../../core/election/index.ts'
 import { genesisFile } from '../../../../core/ledger/index.ts'

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { withoutSpares } from '../../../../apps/office/voters/roll.ts'
-import { publishRoll } from '../../../../apps/office/voters/roll-transactions.ts'
+import { publishRoll } from '../../../../apps/office/plans/rolls/roll-transactions.ts'
+import { withoutSpares } from '../../../../apps/office/register/codes/roll.ts'
 import { sha256 } from '../../../../core/base/index.ts'
 import { flatRoll, hashedRoll, type RollEntry, rollEntries } from '../../../../core/election/index.ts'
 import { CHUNK_ENTRIES, type ElectionRecord, type Transaction } from '../../../../core/ledger/index.ts'

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
-import { accountOf, layoutLines } from '../../../../apps/office/voters/account.ts'
-import { readVoterList, type VoterOptions } from '../../../../apps/office/voters/voter-list.ts'
+import { accountOf, layoutLines } from '../../../../apps/office/reading/voters/account.ts'
+import { readVoterList, type VoterOptions } from '../../../../apps/office/reading/voters/voter-list.ts'
 import { unwrap } from '../../../../core/base/index.ts'
 import { anXlsx } from '../../../support/office/workbooks.ts'
 

@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { textOf } from '../../../../apps/office/message.ts'
-import { weightReport, weightWarning } from '../../../../apps/office/voters/weight-report.ts'
+import { weightReport, weightWarning } from '../../../../apps/office/register/codes/weight-report.ts'
 
 function warningFor(...weights: readonly bigint[]): string | undefined {
   const warning = weightWarning(weightReport(weights))

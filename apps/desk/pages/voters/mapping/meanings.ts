@@ -1,8 +1,8 @@
 /** The meanings that a clerk can choose above a column. A meaning is a role, or a place within a role. */
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { ADDRESS_PARTS } from '../../../../office/letters/address-roles.ts'
-import type { Roles } from '../../../../office/reading/mapping.ts'
-import type { VoterRole } from '../../../../office/voters/mapping.ts'
+import type { Roles } from '../../../../office/reading/tables/mapping.ts'
+import { ADDRESS_PARTS } from '../../../../office/reading/voters/addresses/address-roles.ts'
+import type { VoterRole } from '../../../../office/reading/voters/mapping.ts'
 
 type Label = keyof Texts['columns']['meanings']
 

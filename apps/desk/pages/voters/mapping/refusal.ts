@@ -1,8 +1,8 @@
 /** Explains why a list cannot be read. */
 import type { Texts } from '../../../../locales/compiled/desk.ts'
 import type { Html } from '../../../../office/html.ts'
-import type { Layout } from '../../../../office/voters/layout.ts'
-import type { LineFault, VoterRefusal } from '../../../../office/voters/voter-list.ts'
+import type { Layout } from '../../../../office/reading/voters/layout.ts'
+import type { LineFault, VoterRefusal } from '../../../../office/reading/voters/voter-list.ts'
 import type { ListView } from '../../../model/voters/list.ts'
 import { details, largePanel, panelOf, paragraph } from '../../frame/components.ts'
 import { reasonHtml } from '../../frame/reason.ts'

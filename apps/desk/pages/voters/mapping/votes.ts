@@ -1,8 +1,8 @@
 /** The questions whether voters have different numbers of votes, and how these numbers are written. */
 import type { Texts } from '../../../../locales/compiled/desk.ts'
 import { userText } from '../../../../office/html.ts'
-import { columnLetter } from '../../../../office/reading/table.ts'
-import type { Layout } from '../../../../office/voters/layout.ts'
+import { columnLetter } from '../../../../office/reading/tables/table.ts'
+import type { Layout } from '../../../../office/reading/voters/layout.ts'
 import type { Form } from '../../forms.ts'
 import { actions, block, type Content } from '../../frame/components.ts'
 import { button, choices, selectField } from '../../frame/fields.ts'

@@ -1,0 +1,97 @@
+/** Reads the facts for letters from a draft file, or from the output of `election show --json`. */
+
+import * as z from 'zod'
+import { isUuid } from '../../../../core/election/index.ts'
+import { type AnyQuestion, exchangeIn } from '../../../../core/election/internal.ts'
+import { OfficeError } from '../../error.ts'
+import * as limits from '../../limits.ts'
+import { readTime } from '../../reading/drafts/draft-file.ts'
+import { isYes, paperPlaceOf } from '../../reading/drafts/provisions.ts'
+import { wholeIn } from '../../reading/drafts/shares.ts'
+import { loadShown } from '../../reading/tables/shown.ts'
+import { ORGANISER, type WrittenOrganiser } from './organiser.ts'
+import { SHEETS, type Sheets } from './sheets.ts'
+
+/** A draft has the uuid in `uuid`; the output of `election show --json` has it in `election`. */
+const ELECTION = z.looseObject({
+  uuid: z.string().optional(),
+  election: z.string().optional(),
+  name: z.string().min(1).max(limits.ELECTION_NAME_LENGTH_MAX),
+  opensAt: z.string(),
+  closesAt: z.string(),
+  organiser: ORGANISER.optional(),
+  timeZone: z.string().optional(),
+  paperPlace: z.string().optional(),
+  questions: z.array(z.looseObject({})).optional().catch(undefined),
+  provisions: z.looseObject({}).optional(),
+  paper: z.unknown().optional(),
+  sheets: SHEETS.optional(),
+  roll: z.looseObject({ hash: z.string() }).optional(),
+})
+
+/** The hash of the accepted roll in hexadecimal, if the `--draft` file has it. */
+export interface AcceptedRoll {
+  readonly acceptedRoll?: string
+}
+
+export async function loadElection(path: string): Promise<
+  AcceptedRoll & {
+    readonly uuid: string
+    readonly election: string
+    readonly opensAt: number
+    readonly closesAt: number
+    readonly timeZone?: string
+    readonly organiser: WrittenOrganiser | undefined
+    readonly isPractice?: true
+    readonly isExchange: boolean
+    readonly isOneBallot: boolean
+    readonly canMove: boolean
+    readonly paperPlace: string | undefined
+    readonly hasReturnCodes: boolean
+    readonly sheets: Sheets | undefined
+    /** The number of spare codes that the draft allows. */
+    readonly spares: number
+  }
+> {
+  const wrong = (what: string): OfficeError =>
+    new OfficeError(
+      'election-invalid',
+      `${path}: ${what}; draft the election, then use what "psephos election show UUID --json" prints`,
+    )
+  const parsed = ELECTION.safeParse(await loadShown(path))
+  if (!parsed.success) {
+    const issue = parsed.error.issues[0]
+    throw wrong(`"${issue?.path.join('.')}": ${issue?.message}`)
+  }
+  const { name, ...file } = parsed.data
+  const uuid = file.uuid ?? file.election
+  if (uuid === undefined || !isUuid(uuid)) throw wrong('it has no uuid of an election, or a wrong one')
+  const timeOf = (field: 'opensAt' | 'closesAt'): number => {
+    // Refuse a relative time such as "+10m". It is relative to the moment of drafting, which the `--draft`
+    // file does not record.
+    const time = readTime(field, file[field], Number.NaN, file.timeZone)
+    if (!time.ok || Number.isNaN(time.value)) throw wrong(`"${field}" is not a date with a time`)
+    return time.value
+  }
+  return {
+    uuid,
+    election: name,
+    organiser: file.organiser,
+    opensAt: timeOf('opensAt'),
+    closesAt: timeOf('closesAt'),
+    isOneBallot: isYes(file.provisions?.oneBallot ?? file.oneBallot),
+    canMove:
+      !file.provisions?.opensByHand &&
+      (file.provisions?.closing ?? file.latestClosing ?? file.earliestClosing) !== undefined,
+    hasReturnCodes: isYes(
+      file.series ? file.returnCodes : (file.provisions?.returnCodes ?? file.returnCodes),
+    ),
+    paperPlace: paperPlaceOf({ ...file, paper: file.provisions?.paper ?? file.paper }),
+    sheets: file.sheets,
+    spares: wholeIn(file.provisions?.spares ?? file.spares ?? 0) ?? 0,
+    isExchange: exchangeIn((file.questions ?? []) as unknown as readonly AnyQuestion[]) !== undefined,
+    ...(file.timeZone !== undefined && { timeZone: file.timeZone }),
+    ...(String(file.practice) === 'true' && { isPractice: true }),
+    ...(file.roll && { acceptedRoll: file.roll.hash }),
+  }
+}

@@ -1,0 +1,111 @@
+/**
+ * Parses letter templates, which a city can write for itself. A template is plain text:
+ * - A name in braces stands for a field, or for a column in the list of voters.
+ * - A line that begins with `# ` is a heading.
+ * - An empty line ends a paragraph. Other line breaks are kept.
+ *
+ * There is no other markup, so a template cannot load or run anything.
+ */
+import { ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
+import { headingKey } from '../../reading/tables/headings.ts'
+import { FIELDS, type Field, LATER_FIELDS } from './fields.ts'
+import { phrasesIn } from './texts.ts'
+
+/** A part of a line: literal text, a field, or the heading of a column in the list of voters. */
+export type Part = { readonly text: string } | { readonly field: Field } | { readonly column: string }
+
+export interface Block {
+  readonly kind: 'heading' | 'paragraph'
+  readonly lines: readonly (readonly Part[])[]
+}
+
+/**
+ * Parses a template into blocks. `columns` are the column headings in the list of voters. An error message
+ * says which line is at fault. The fields in `yielding` give way to a column of the same name.
+ */
+export function readTemplate(
+  text: string,
+  columns: readonly string[] = [],
+  yielding: readonly Field[] = LATER_FIELDS,
+): Result<readonly Block[], Refusal<'template-invalid'>> {
+  const blocks: Block[] = []
+  let paragraph: (readonly Part[])[] = []
+  for (const [i, line] of text.split(/\r?\n/).entries()) {
+    const isHeading = /^#\s/.test(line)
+    const parts = partsOf((isHeading ? line.slice(2) : line).trim(), columns, yielding)
+    const fault = parts.map((part) => faultOf(part, columns)).find((one) => one !== undefined)
+    if (fault !== undefined) return refuse('template-invalid', `line ${i + 1}: ${fault}`)
+    if (isHeading) blocks.push({ kind: 'heading', lines: [parts] })
+    if (isHeading || parts.length === 0) paragraph = []
+    else {
+      if (paragraph.length === 0) blocks.push({ kind: 'paragraph', lines: paragraph })
+      paragraph.push(parts)
+    }
+  }
+  if (!hasField(blocks, 'credential'))
+    return refuse('template-invalid', 'the field {credential} is missing, and without it nobody can vote')
+  return ok(blocks)
+}
+
+/** Whether the template has this field. */
+export function hasField(blocks: readonly Block[], field: Field): boolean {
+  return blocks.some(({ lines }) => lines.flat().some((part) => 'field' in part && part.field === field))
+}
+
+/** Returns the headings of the columns that the template prints. */
+export function columnsIn(blocks: readonly Block[]): readonly string[] {
+  return blocks
+    .flatMap(({ lines }) => lines.flat())
+    .flatMap((part) => ('column' in part ? [part.column] : []))
+}
+
+/** Adds the line about voting on paper, if there is any: to the paragraph with the closing, or at the end. */
+export function withPaper(
+  blocks: readonly Block[],
+  language: string,
+  place: string | undefined,
+): readonly Block[] {
+  if (place === undefined) return blocks
+  const line = [{ text: phrasesIn(language).paper({ place }).trim() }]
+  const at = blocks.findIndex((block) => block.kind === 'paragraph' && hasField([block], 'closes'))
+  if (at < 0) return [...blocks, { kind: 'paragraph', lines: [line] }]
+  return blocks.with(at, { kind: 'paragraph', lines: [...blocks[at]!.lines, line] })
+}
+
+/** Removes every line that contains this field. */
+export function withoutLinesOf(blocks: readonly Block[], field: Field): readonly Block[] {
+  return blocks
+    .map(({ kind, lines }) => ({
+      kind,
+      lines: lines.filter((line) => !line.some((part) => 'field' in part && part.field === field)),
+    }))
+    .filter(({ lines }) => lines.length > 0)
+}
+
+/**
+ * Splits a line into text and fields. An unknown field is kept as text with its braces, and {@link faultOf}
+ * then refuses it.
+ */
+function partsOf(line: string, columns: readonly string[], yielding: readonly Field[]): readonly Part[] {
+  return line
+    .split(/(\{[^{}]+\})/)
+    .filter((text) => text !== '')
+    .map((text) => {
+      if (!text.startsWith('{')) return { text }
+      const name = text.slice(1, -1).trim()
+      const column =
+        columns.find((one) => one === name) ?? columns.find((one) => headingKey(one) === headingKey(name))
+      const isColumn = column !== undefined && yielding.some((field) => field === name)
+      if (Object.hasOwn(FIELDS, name) && !isColumn) return { field: name as Field }
+      return column === undefined ? { text } : { column }
+    })
+}
+
+function faultOf(part: Part, columns: readonly string[]): string | undefined {
+  if (!('text' in part)) return undefined
+  const [wrong] = /[{｛][^}｝]*[}｝]?|[}｝]/.exec(part.text) ?? []
+  const known = [...Object.keys(FIELDS), ...columns].map((name) => `{${name}}`)
+  return wrong === undefined
+    ? undefined
+    : `only fields may have braces; the fields are ${known.join(', ')}; correct "${wrong}"`
+}

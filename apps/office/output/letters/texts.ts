@@ -1,0 +1,62 @@
+/**
+ * Provides the default letters. They come in the same languages as the voters' page, and use the same terms.
+ */
+import { ALL_TEXTS } from '../../../locales/compiled/letters.ts'
+import { FIELDS, type Field } from './fields.ts'
+
+/**
+ * The templates for one language. `psephos credentials template` prints them, so that a city can adapt them.
+ */
+export interface LetterTexts {
+  /** The basic letter, in which `--where` says where to vote. */
+  readonly plain: string
+  /** The letter whose QR code opens a voters' page (`--page`). */
+  readonly withPage: string
+  /** The letter for an exchange. */
+  readonly exchange: string
+}
+
+/**
+ * Maps each field to its own placeholder, such as `voter` to `{voter}`. Filling in a translated message with
+ * these values leaves the placeholders in the text, which turns the message into a template.
+ */
+const UNFILLED = Object.fromEntries(Object.keys(FIELDS).map((field) => [field, `{${field}}`])) as Record<
+  Field,
+  string
+>
+
+/** The provisions of an election that change the words of its letters. */
+export interface LetterRules {
+  readonly oneBallot?: boolean | undefined
+  /** Includes `oneBallot`. */
+  readonly returnCodes?: boolean | undefined
+}
+
+/** Returns the default templates by primary language subtag (BCP 47). */
+export function templatesWith({
+  oneBallot = false,
+  returnCodes = false,
+}: LetterRules): Readonly<Record<string, LetterTexts>> {
+  const fields = { ...UNFILLED, isOneBallot: oneBallot || returnCodes, hasReturnCodes: returnCodes }
+  return Object.fromEntries(
+    Object.entries(ALL_TEXTS).map(([language, { plain, withPage, exchange }]) => [
+      language,
+      { plain: plain(fields), withPage: withPage(fields), exchange: exchange(fields) },
+    ]),
+  )
+}
+
+/** Returns the phrases that fill a letter's fields; in English if psephos lacks the language. */
+export function phrasesIn(tag: string): (typeof ALL_TEXTS)['en']['phrases'] {
+  return textsIn(tag).phrases
+}
+
+/** Returns the texts around the check numbers; in English if psephos lacks the language. */
+export function backTextsIn(tag: string): (typeof ALL_TEXTS)['en']['back'] {
+  return textsIn(tag).back
+}
+
+function textsIn(tag: string): (typeof ALL_TEXTS)['en'] {
+  const { language } = new Intl.Locale(tag)
+  return Object.entries(ALL_TEXTS).find(([key]) => key === language)?.[1] ?? ALL_TEXTS.en
+}

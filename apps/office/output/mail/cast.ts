@@ -1,0 +1,112 @@
+/**
+ * Finds the people who are told that an electronic ballot counts in their names. The registrar who made the
+ * codes can vote for people who abstain, and only they can notice it. So another registrar tells them, at the
+ * addresses of its own list: an address from the maker's register could lead to the maker.
+ */
+import type { Client } from '../../../../client/index.ts'
+import {
+  type ElectionRecord,
+  everSeatOf,
+  hasCountBegun,
+  isSeriesId,
+  isVoid,
+  seatOf,
+} from '../../../../core/ledger/index.ts'
+import { OfficeError } from '../../error.ts'
+import { requireFree } from '../../files.ts'
+import { someOf, warn } from '../../message.ts'
+import { fetchPapers } from '../../reading/chain/papers.ts'
+import { headingsOf } from '../../reading/voters/addresses/address.ts'
+import { addressIn } from '../../reading/voters/addresses/mail-addresses.ts'
+import { finderOf, labelOf } from '../../register/codes/compare.ts'
+import type { AttendanceOptions } from '../../register/turnout/attendance.ts'
+import { type Participant, readParticipation } from '../../register/turnout/participation.ts'
+import { readPeople } from '../../register/turnout/registered-list.ts'
+import type { Reporter } from '../../reporter.ts'
+import { writeTable } from '../../spreadsheet.ts'
+import { tableFormatOf } from '../../table-format.ts'
+import type { Recipient } from './recipients.ts'
+
+/** Whether a registrar has a seat in these elections, and not the one from which their roll was published. */
+export function isOtherThanMaker(
+  records: readonly ElectionRecord[],
+  registrar: Uint8Array,
+  publisher: Uint8Array,
+): boolean {
+  return records.every((one) => ![-1, everSeatOf(one, publisher)].includes(seatOf(one, registrar)))
+}
+
+/** Whether no reopening, strike or new code can change any more which ballots of these elections count. */
+export function areBallotsFinal(records: readonly ElectionRecord[]): boolean {
+  return records.some(hasCountBegun) && records.every((one) => hasCountBegun(one) || isVoid(one))
+}
+
+/** Returns the voters whose ballots count, with their ballot papers. Warns of voters without an address. */
+export function withCountedBallots(
+  recipients: readonly Recipient[],
+  people: readonly Participant[],
+  reporter: Pick<Reporter, 'warn'>,
+): readonly Recipient[] {
+  const counted = new Map(people.map((one) => [one.credential, one.counted]))
+  const voted = recipients.flatMap((one) => {
+    const papers = counted.get(one.voter) ?? []
+    return papers.length === 0 ? [] : [{ ...one, papers }]
+  })
+  const missed = voted.filter(({ address }) => address === undefined)
+  if (missed.length > 0)
+    warn(reporter, (t) => t.cast.unaddressed({ count: missed.length, names: someOf(t, missed, labelOf) }))
+  return voted
+}
+
+/** The first columns of the file. The columns of the postal address follow, as the list has them. */
+const CAST_HEADING = ['name', 'number', 'email', 'ballot papers']
+
+/**
+ * Writes these people to a new file for a mail merge. `addresses` is the path of the registrar's own list of
+ * voters. Returns the numbers of all lines, and of those without an e-mail address.
+ */
+export async function writeCastList(
+  client: Client,
+  uuid: string,
+  {
+    register,
+    addresses,
+    addressesMapping,
+    out,
+  }: AttendanceOptions & { readonly addresses: string; readonly addressesMapping?: string },
+  reporter: Reporter,
+): Promise<{ readonly counted: number; readonly withoutAddress: number }> {
+  tableFormatOf(out)
+  await requireFree(out)
+  const reads = isSeriesId(uuid) ? (await fetchPapers(client, uuid)).papers : [await client.election(uuid)]
+  if (!areBallotsFinal(reads.map(({ record }) => record)))
+    throw new OfficeError(
+      'wrong-phase',
+      `the count of ${uuid} has not begun, so the list could lack ballots. Repeat the command when it has`,
+    )
+  const list = await readPeople(addresses, [register].flat(), addressesMapping)
+  const find = finderOf(list.voters)
+  const people = await readParticipation(client, uuid, register, reporter)
+  const recipients = people.map((person): Recipient => {
+    const { name, id = '', email = '' } = find(person) ?? { ...person, email: '' }
+    const address = addressIn(email)
+    return { name, id, voter: person.credential, ...(address !== undefined && { address }) }
+  })
+  const voted = withCountedBallots(recipients, people, reporter)
+  const listed = new Map(people.map((person) => [person.credential, find(person)]))
+  const postal = [...list.otherColumns.entries()].filter(([, one]) => headingsOf(list.address).includes(one))
+  const rows = voted.map(({ voter, name, id = '', address = '', papers = [] }) => [
+    name,
+    id,
+    address,
+    papers.join('; '),
+    ...postal.map(([at]) => listed.get(voter)?.others?.[at] ?? ''),
+  ])
+  // A mail merge needs different headings, and a house number can be called "Number".
+  const more = postal.map(([, one]) => (CAST_HEADING.includes(one.toLowerCase()) ? `${one} (address)` : one))
+  await writeTable(out, [...CAST_HEADING, ...more], rows, 0o600)
+  return {
+    counted: voted.length,
+    withoutAddress: voted.filter(({ address }) => address === undefined).length,
+  }
+}

@@ -1,0 +1,125 @@
+/**
+ * Reads the voters of an election as recipients of e-mails. The addresses come from the register, which
+ * contains no private credentials. Private credentials are read only for e-mails with voting codes.
+ */
+
+import { join } from 'node:path'
+import { setImmediate as turn } from 'node:timers/promises'
+import { present, toHex } from '../../../../core/base/index.ts'
+import { credentialSecret, publicCredential } from '../../../../core/election/index.ts'
+import { exists } from '../../../../node/home/home.ts'
+import { OfficeError } from '../../error.ts'
+import { readBytesAs } from '../../files.ts'
+import { lastRead } from '../../last-read.ts'
+import { CREDENTIALS_BYTES_MAX } from '../../limits.ts'
+import { textOf } from '../../message.ts'
+import { addressIn } from '../../reading/voters/addresses/mail-addresses.ts'
+import type { Person } from '../../reading/voters/directory.ts'
+import {
+  credentialsIn,
+  type Holder,
+  readCredentials,
+  registerIn,
+} from '../../register/codes/credentials-file.ts'
+import { type Registered, readRegister } from '../../register/codes/register.ts'
+import { returnSecretsIn } from '../../register/codes/return-secret.ts'
+
+export interface Recipient extends Person {
+  /** The public credential in hexadecimal, which identifies the voter in the e-mail log (`book.ts`). */
+  readonly voter: string
+  /** The voter's e-mail address; undefined if the list has no valid one. */
+  readonly address?: string
+  /** For the mailing `cast`: the names of the ballot papers on which a ballot counts for the voter. */
+  readonly papers?: readonly string[]
+}
+
+/** Caches the recipients, because a page polls the progress of a mailing every second. */
+const last = lastRead<readonly Recipient[]>()
+
+/**
+ * Reads the voters from the register in a directory of credentials, in the register's order. Returns an empty
+ * list if the register was deleted. `corrected` maps voters to addresses that replace the register's.
+ */
+export async function readRecipients(
+  directory: string,
+  corrected: ReadonlyMap<string, string> = new Map(),
+): Promise<readonly Recipient[]> {
+  const path = await registerIn(directory)
+  // The desk writes this file if its list of voters is newer than the register.
+  const newer = join(directory, 'register-for-mails.csv')
+  return recipientsIn((await exists(path)) && (await exists(newer)) ? newer : path, corrected)
+}
+
+/** Like {@link readRecipients}, for the path of a register. The `added` voters follow those of the register. */
+export async function recipientsIn(
+  path: string,
+  corrected: ReadonlyMap<string, string>,
+  added: readonly Registered[] = [],
+): Promise<readonly Recipient[]> {
+  if (!(await exists(path))) {
+    last.forget()
+    return []
+  }
+  const listed = await last.read([path], async () => (await readRegister('', path)).map(recipientOf))
+  const recipients = added.length === 0 ? listed : [...listed, ...added.map(recipientOf)]
+  if (corrected.size === 0) return recipients
+  return recipients.map((one) => {
+    const address = corrected.get(one.voter)
+    return address === undefined ? one : recipientAt(one, address)
+  })
+}
+
+function recipientOf({ name, id, email, credentialOf }: Registered): Recipient {
+  return recipientAt({ name, voter: toHex(credentialOf()), ...present({ id, email }) }, email ?? '')
+}
+
+/** Returns the voter with the address from a cell, or without an address if the cell has no valid one. */
+function recipientAt({ address: _, ...voter }: Recipient, cell: string): Recipient {
+  const address = addressIn(cell)
+  return address === undefined ? voter : { ...voter, address }
+}
+
+/** Finds the private credentials of voters. */
+export class Codes {
+  readonly #uuid: string
+  readonly #holders: readonly Holder[]
+  readonly #found = new Map<string, string>()
+  #next = 0
+
+  private constructor(uuid: string, holders: readonly Holder[]) {
+    this.#uuid = uuid
+    this.#holders = holders
+  }
+
+  static async open(uuid: string, directory: string): Promise<Codes> {
+    if ((await returnSecretsIn(directory)).length > 0)
+      throw new OfficeError(
+        'only-letters',
+        textOf((t) => t.returnCodes.onlyLetters),
+      )
+    return new Codes(
+      uuid,
+      await readBytesAs(await credentialsIn(directory), CREDENTIALS_BYTES_MAX, readCredentials),
+    )
+  }
+
+  /**
+   * Returns the private credential for a voter's public credential. Public credentials are derived one by one
+   * until the voter is found. The register and the list of credentials usually have the same order, so a
+   * search normally takes one step.
+   */
+  async of({ voter }: Pick<Recipient, 'voter'>): Promise<string> {
+    while (!this.#found.has(voter) && this.#next < this.#holders.length) {
+      const { credential } = this.#holders[this.#next++]!
+      this.#found.set(toHex(publicCredential(credentialSecret(this.#uuid, credential))), credential)
+      await turn()
+    }
+    const code = this.#found.get(voter)
+    if (code !== undefined) return code
+    throw new OfficeError(
+      'credentials-invalid',
+      'the list of credentials and the register belong to different elections, ' +
+        'or one of them was changed: restore both from a backup',
+    )
+  }
+}

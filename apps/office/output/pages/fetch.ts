@@ -1,0 +1,110 @@
+/**
+ * Fetches a site's files with a browser's request headers. It limits their size and the waiting time, and
+ * follows no redirect to another site. A server can still recognise this client: by its address, its TLS
+ * handshake, HTTP/1.1, and the order in which it asks for all files.
+ */
+import * as http from 'node:http'
+import * as https from 'node:https'
+import { pipeline, type Transform } from 'node:stream'
+import zlib from 'node:zlib'
+import { OfficeError } from '../../error.ts'
+import { readAtMost } from '../../files.ts'
+import { PAGE_FILE_TIMEOUT_MS } from '../../limits.ts'
+import { browserHeaders } from './browser-headers.ts'
+
+/** A server's answer. */
+export interface Answer {
+  readonly status: number
+  readonly headers: Headers
+  /** The address after redirects within the site. */
+  readonly url: URL
+  /** The redirect target, if the server redirects to another site. */
+  readonly elsewhere?: URL
+  /** The body; undefined for a redirect, or if it is longer than the limit. */
+  readonly content?: Uint8Array | undefined
+  /** Whether the file had to be asked for again without Zstandard, which today's browsers accept. */
+  readonly isUnlikeBrowser?: boolean
+}
+
+/** Maximum number of redirects within a site. Browsers give up at a similar number. */
+const REDIRECTS_MAX = 10
+
+/** The content codings that this version of Node.js can decode. Zstandard came with 22.15. */
+const DECODERS: ReadonlyMap<string, (() => Transform) | undefined> = new Map([
+  ['gzip', zlib.createUnzip],
+  ['deflate', zlib.createUnzip],
+  ['br', zlib.createBrotliDecompress],
+  ['zstd', (zlib as { createZstdDecompress?: () => Transform }).createZstdDecompress],
+])
+
+/** Fetches one file. Fails with `site-unreachable` if there is no answer in time. */
+export async function fetchPageFile(from: URL, bytesMax: number, signal: AbortSignal): Promise<Answer> {
+  const timeout = AbortSignal.timeout(PAGE_FILE_TIMEOUT_MS)
+  const limit = AbortSignal.any([signal, timeout])
+  let url = from
+  try {
+    for (let redirects = 0; ; redirects++) {
+      const answer = await ask(url, bytesMax, limit)
+      const location = isRedirect(answer.status) ? answer.headers.get('location') : null
+      if (location === null || !URL.canParse(location, url.href) || redirects === REDIRECTS_MAX) return answer
+      const next = new URL(location, url)
+      if (next.origin !== url.origin) return { ...answer, elsewhere: next }
+      url = next
+    }
+  } catch (error) {
+    if (signal.aborted) throw new OfficeError('interrupted', 'stopped on request before it was done')
+    throw new OfficeError('site-unreachable', reasonOf(timeout.aborted ? timeout.reason : error), error)
+  }
+}
+
+function isRedirect(status: number): boolean {
+  return status >= 300 && status < 400
+}
+
+/** Sends one request. It does not use `fetch`, which replaces `Sec-Fetch-Mode` with a value of its own. */
+async function ask(url: URL, bytesMax: number, signal: AbortSignal, withoutZstd = false): Promise<Answer> {
+  const sent = { ...browserHeaders(url), ...(withoutZstd && { 'Accept-Encoding': 'gzip, deflate, br' }) }
+  const { get } = url.protocol === 'https:' ? https : http
+  const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
+    // If the server switches protocols, the request closes with neither a response nor an error.
+    get(url, { headers: sent, signal }, resolve)
+      .on('error', reject)
+      .on('close', () => reject(new Error('the request closed without a response')))
+  })
+  const status = response.statusCode ?? 0
+  const headers = new Headers()
+  for (const [name, values = []] of Object.entries(response.headersDistinct))
+    for (const value of values) headers.append(name, value)
+  // Browsers do not wait for the body of a redirect, and do not decode it.
+  if (isRedirect(status)) {
+    response.destroy()
+    return { status, headers, url }
+  }
+  const coding = headers.get('content-encoding')?.toLowerCase() ?? ''
+  const decoder = DECODERS.get(coding)
+  if (coding === 'zstd' && decoder === undefined && !withoutZstd) {
+    response.destroy()
+    return { ...(await ask(url, bytesMax, signal, true)), isUnlikeBrowser: true }
+  }
+  // An error of either stream ends the reading below.
+  const body = decoder === undefined ? response : pipeline(response, decoder(), () => {})
+  return { status, headers, url, content: await readAtMost(body, bytesMax) }
+}
+
+/** Maps patterns in an error's text to explanations. The first match wins. */
+const REASONS: readonly (readonly [shown: RegExp, meaning: string])[] = [
+  [/ENOTFOUND|EAI_AGAIN/, 'no host has this name; check the spelling, and the connection to the internet'],
+  [/ECONNREFUSED/, 'no web server runs there'],
+  [/CERT_HAS_EXPIRED/, 'its certificate has expired, so browsers refuse it'],
+  [/ALTNAME_INVALID/, 'its certificate is for another name, so browsers refuse it'],
+  [/SELF_SIGNED|UNABLE_TO/, 'browsers do not know who issued its certificate, and refuse it'],
+  [/SSL|EPROTO/, 'it does not speak TLS there'],
+  [/TimeoutError/, `no answer within ${PAGE_FILE_TIMEOUT_MS / 1000} s`],
+  [/^/, 'the connection broke'],
+]
+
+function reasonOf(error: unknown): string {
+  const { name, code = '', errors = [] } = error as NodeJS.ErrnoException & { errors?: { code?: string }[] }
+  const shown = [name, code, ...errors.map((one) => one.code)].join(' ')
+  return REASONS.find(([pattern]) => pattern.test(shown))![1]
+}

@@ -1,0 +1,74 @@
+/**
+ * Reads the facts that a report needs from an archive: its fingerprints, its election and its
+ * trustees. This module does not verify the archive; the audit does.
+ */
+import { createHash } from 'node:crypto'
+import { fromUtf8, toHex } from '../../../../core/base/index.ts'
+import { fileAt, readFiles } from '../../../../core/election/audit/index.ts'
+import {
+  type ByteSource,
+  parseEvent,
+  parseSetup,
+  parseTrustees,
+  sourceOf,
+  type TrusteeKind,
+} from '../../../../core/election/index.ts'
+import { type AnyElection, parseAnyElection } from '../../../../core/election/internal.ts'
+
+/**
+ * The parts of an archive that could be read. If the file is not an archive, only `hash` and `bytes` are set.
+ */
+export interface ArchiveFacts {
+  /** SHA-256 of the file, hexadecimal. */
+  readonly hash: string
+  readonly bytes: number
+  readonly election?: AnyElection
+  readonly trustees?: readonly TrusteeKind[]
+  /** The index (from 0) and the hash of the archive's last event. */
+  readonly head?: { readonly height: number; readonly hash: string }
+}
+
+/** Reads the election and the trustees of an archive, and finds its last event. */
+export function archiveFacts(archive: Uint8Array | ByteSource): ArchiveFacts {
+  const source = archive instanceof Uint8Array ? sourceOf(archive) : archive
+  const facts = { hash: hashOf(source), bytes: source.length }
+  const read = readFiles(source)
+  if (!read.ok) return facts
+  const files = read.value
+  let first: number | undefined
+  let last: number | undefined
+  let eventCount = 0
+  for (let index = 0; index < files.count; index++) {
+    if (files.isData(index)) continue
+    eventCount += 1
+    first ??= index
+    last = index
+  }
+  const dataOf = (hash: Uint8Array | undefined): Uint8Array => {
+    const index = files.dataOf(hash ?? new Uint8Array(0))
+    return index === undefined ? new Uint8Array(0) : fileAt(source, files, index).content
+  }
+  const textOf = (hash: Uint8Array | undefined): string => fromUtf8(dataOf(hash)) ?? ''
+  if (first === undefined || last === undefined) return facts
+  const head = { height: eventCount - 1, hash: toHex(files.hash(last)) }
+  const event = parseEvent(fromUtf8(fileAt(source, files, first).content) ?? '')
+  const setup = parseSetup(event.ok && event.value.type === 'Setup' ? textOf(event.value.payload) : '')
+  if (!setup.ok) return { ...facts, head }
+  const election = parseAnyElection(textOf(setup.value.election))
+  const trustees = parseTrustees(textOf(setup.value.trustees))
+  return {
+    ...facts,
+    head,
+    ...(election.ok && { election: election.value }),
+    ...(trustees.ok && { trustees: trustees.value }),
+  }
+}
+
+const HASHED_BYTES: number = 1024 * 1024
+
+function hashOf(source: ByteSource): string {
+  const hash = createHash('sha256')
+  for (let at = 0; at < source.length; at += HASHED_BYTES)
+    hash.update(source.read(at, Math.min(HASHED_BYTES, source.length - at)))
+  return hash.digest('hex')
+}

@@ -1,0 +1,224 @@
+/**
+ * Writes the reports of elections and polls that a network has certified. A report lists every step of the
+ * election, and includes an audit of every ballot.
+ */
+
+import {
+  addFigures,
+  asResult,
+  type CertifiedExport,
+  type CertifiedPoll,
+  type Client,
+  companionFileOf,
+  type ElectionRecords,
+  type Figures,
+  proofsFileOf,
+  recordFigures,
+} from '../../../../client/index.ts'
+import type { ByteSource } from '../../../../core/election/index.ts'
+import { companionOf, type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
+import type { Language } from '../../../locales/index.ts'
+import { OfficeError, orFail } from '../../error.ts'
+import { replaceFile, replaceFileBy, requireFree, writeNewFile } from '../../files.ts'
+import type { Connection } from '../../network.ts'
+import { writeCompanion } from '../../reading/archives/companion.ts'
+import { fetchArchive } from '../../reading/archives/export.ts'
+import { sourceOfShared } from '../../reading/archives/file-source.ts'
+import { writeProofs } from '../../reading/archives/proofs.ts'
+import { type TemporaryFile, withTemporaryFile } from '../../reading/archives/temporary-file.ts'
+import { type AuditSummary, timedAudit } from '../../reading/archives/timed-audit.ts'
+import { problemOf } from '../../reading/archives/verify.ts'
+import { requireAddable } from '../../reading/chain/other-questions.ts'
+import type { WholeSeries } from '../../reading/chain/series.ts'
+import { partOf, type Reporter } from '../../reporter.ts'
+import { archiveFacts } from './archive.ts'
+import type { ReportContent } from './figures.ts'
+import { reportPage } from './page.ts'
+import { pollPage } from './poll-page.ts'
+import { seriesPage } from './series-page.ts'
+import { loadWords, type Words } from './words.ts'
+
+interface CertifiedContent extends ReportContent {
+  readonly chain: NonNullable<ReportContent['chain']>
+  /** The summary of the audit. Undefined before the election opens. */
+  readonly summary?: AuditSummary
+}
+
+type Network = Pick<Connection, 'client' | 'trust'>
+
+/** Writes the report of an election. If the audit finds a problem, the report says so. */
+export async function reportElection(
+  uuid: string,
+  file: string,
+  network: Network,
+  reporter: Reporter,
+  language?: Language,
+): Promise<CertifiedContent> {
+  await requireFree(file)
+  const content = await contentOf(uuid, network, reporter)
+  await writeNewFile(file, reportPage(content, await wordsFor(content, language)), 0o644)
+  return content
+}
+
+/** Writes the report of an election, its archive, proofs and companion. Replaces existing files. */
+export async function keepRecord(
+  uuid: string,
+  files: { readonly report: string; readonly archive: string },
+  network: Network,
+  reporter: Reporter,
+  language?: Language,
+  calls?: number,
+): Promise<CertifiedContent> {
+  const content = await contentOf(uuid, network, reporter, (archive) => copyTo(files.archive, archive))
+  await writeProofs(files.archive, proofsFileOf(content.chain.records.read.record))
+  await writeCompanion(files.archive, content.chain.records.read.record)
+  await replaceFile(files.report, reportPage({ ...content, calls }, await wordsFor(content, language)))
+  return content
+}
+
+function wordsFor(content: CertifiedContent | undefined, language?: Language): Promise<Words> {
+  return loadWords(language, content && companionOf(content.chain.records.read.record).timeZone)
+}
+
+/** The number of bytes that are copied at a time. */
+const PIECE_BYTES: number = 1024 * 1024
+
+async function copyTo(path: string, archive: ByteSource): Promise<void> {
+  await replaceFileBy(path, async (draft) => {
+    for (let at = 0; at < archive.length; at += PIECE_BYTES)
+      await draft.write(archive.read(at, Math.min(PIECE_BYTES, archive.length - at)))
+  })
+}
+
+/** Writes the report of a poll. Audits each electorate, and returns their sum and the first problem found. */
+export async function reportPoll(
+  poll: CertifiedPoll,
+  file: string,
+  network: Network,
+  reporter: Reporter,
+  language?: Language,
+): Promise<{ readonly sum: Figures | undefined; readonly problem: string | undefined }> {
+  requireAddable(poll)
+  await requireFree(file)
+  const contents: CertifiedContent[] = []
+  for (const { name, read } of poll.electorates) {
+    reporter.progress(`${name}:`)
+    contents.push(await contentOf(read.record.draft.uuid, network, reporter))
+  }
+  const names = poll.electorates.map(({ name }) => name)
+  const { id, name, otherDescriptions = [] } = poll
+  const page = pollPage(
+    { id, name, names, contents, otherDescriptions },
+    await wordsFor(contents[0], language),
+  )
+  await writeNewFile(file, page, 0o644)
+  const [problem] = contents.flatMap(({ problem }, i) =>
+    problem === undefined ? [] : `${names[i]}: ${problem}`,
+  )
+  return { sum: addFigures(contents.map(({ chain }) => recordFigures(chain.records.read.record))), problem }
+}
+
+/** Audits each member of a series. Returns the text of their report, and the first problem found. */
+export async function seriesReport(
+  series: WholeSeries,
+  network: Network,
+  reporter: Reporter,
+  language?: Language,
+  calls?: number,
+): Promise<{ readonly page: string; readonly problem: string | undefined }> {
+  const { records } = series
+  const contents: CertifiedContent[] = []
+  for (const [i, { draft }] of records.entries())
+    contents.push(
+      await contentOf(draft.uuid, network, partOf(reporter, i / records.length, (i + 1) / records.length)),
+    )
+  const [problem] = contents.flatMap((content, i) =>
+    content.problem === undefined ? [] : `${records[i]!.draft.uuid}: ${content.problem}`,
+  )
+  return { page: seriesPage(series, contents, await wordsFor(contents[0], language), calls), problem }
+}
+
+/** Verifies the changes of plans and the ballots that were left out, as `psephos verify` does. */
+async function problemOfChanges(
+  client: Client,
+  { record, height }: CertifiedExport,
+  archive: ByteSource,
+): Promise<string | undefined> {
+  const urn = await asResult(client.urn({ record, height, archive }))
+  if (!urn.ok && urn.error.code === 'urn-wrong') return urn.error.detail
+  orFail(urn)
+  return undefined
+}
+
+/**
+ * Reads and audits an election. The archive is downloaded to a temporary file and passed to `keep` before
+ * that file is deleted.
+ */
+function contentOf(
+  uuid: string,
+  { client, trust }: Network,
+  reporter: Reporter,
+  keep?: (archive: ByteSource) => Promise<void>,
+): Promise<CertifiedContent> {
+  return withTemporaryFile(async (archive) => {
+    reporter.progress('fetching the acts and the public record of the election, and verifying them')
+    const { records, certified } = await readAtOnce(client, uuid, archive, partOf(reporter, 0, 0.5))
+    const chain = { records, trust }
+    // An administrator must not be able to prevent a report with a missing or damaged logo.
+    const fetched = await asResult(client.logo(records.read.record))
+    const logo = fetched.ok ? fetched.value : undefined
+    if (certified === undefined) return { chain, logo }
+    const proofs = proofsFileOf(certified.record)
+    const audit = await timedAudit(archive.shared(), partOf(reporter, 0.5, 1), undefined, reporter.signal(), {
+      proofs,
+      companion: companionFileOf(certified.record),
+      record: certified.record,
+    })
+    const source = sourceOfShared(archive.shared())
+    const problem = problemOf(certified, audit) ?? (await problemOfChanges(client, certified, source))
+    const facts = archiveFacts(source)
+    await keep?.(source)
+    const board = { facts, audit: audit.report }
+    return { chain, logo, board, summary: audit.summary, ...(problem === undefined ? {} : { problem }) }
+  })
+}
+
+/**
+ * Maximum number of attempts to read an election's acts and its archive so that both show the same state. An
+ * attempt fails only if the status changes, a registrar acts or a decryption arrives between the two reads.
+ */
+const TRIES_MAX = 5
+
+/**
+ * Reads the acts of an election and writes its archive to a file, making sure that both show the same state.
+ * Before the election opens, there is no archive, and only the acts are returned.
+ */
+async function readAtOnce(
+  client: Client,
+  uuid: string,
+  archive: TemporaryFile,
+  reporter: Reporter,
+): Promise<{ readonly records: ElectionRecords; readonly certified?: CertifiedExport }> {
+  for (let tries = 0; tries < TRIES_MAX; tries++) {
+    const records = await client.records(uuid)
+    const { record } = records.read
+    if (record.board === undefined) return { records }
+    await archive.restart()
+    const certified = await fetchArchive(client, uuid, archive, reporter)
+    const { decryptions } = certified.record
+    if (statusOf(certified.record) !== statusOf(record) || decryptions.length !== record.decryptions.length)
+      continue
+    if (actCount(certified.record) !== actCount(record)) continue
+    // More ballots may have arrived between the two reads, so use the record that was certified with the
+    // archive.
+    const { height, time } = certified
+    const read = { ...records.read, record: certified.record, height, time }
+    return { records: { ...records, read }, certified }
+  }
+  throw new OfficeError('untrusted-answer', 'the peers have different states; try again, or name others')
+}
+
+/** Counts the registrars' signatures and retractions of requests. */
+function actCount({ changes }: ElectionRecord): number {
+  return (changes?.acts ?? []).reduce((sum, acts) => sum + acts, 0)
+}

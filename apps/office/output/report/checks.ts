@@ -1,0 +1,36 @@
+/** Describes each check of the audit, and its outcome, for people who know no cryptography. */
+import { type AuditCheck, type AuditReport, isPending } from '../../../../core/election/audit/index.ts'
+import { type Html, html } from '../../html.ts'
+import { inEnglish, type Words } from './words.ts'
+
+export function checksSection(audit: AuditReport, words: Words): Html {
+  const t = words.texts.checks
+  const { what, outcome } = words.results.recount
+  return html`<p><strong>${outcomeText(audit, words)}</strong> ${t.story({ ballots: audit.ballots })}</p>
+    <table class="checks"><caption>${t.caption}</caption>
+    <thead><tr><th scope="col">${t.number}</th><th scope="col">${what}</th><th scope="col">${outcome}</th></tr></thead>
+    <tbody>${audit.checks.map((check) => checkRow(check, words))}</tbody></table>`
+}
+
+export function outcomeText({ checks, ok, result, unproven }: AuditReport, words: Words): string {
+  const t = words.texts.checks
+  const numberOf = (some: readonly AuditCheck[]): number => new Set(some.map(({ id }) => id)).size
+  const all = numberOf(checks)
+  if (!ok) return t.someFailed({ failed: numberOf(checks.filter((check) => !check.ok)), all })
+  const passed = result === undefined ? t.passedSoFar : t.allPassed({ all })
+  return unproven === undefined ? passed : `${passed} ${t.unproven}`
+}
+
+export function problemHtml(problem: string, words: Words): Html {
+  return html`<strong>${words.texts.notSound} ${inEnglish(words, problem)}.</strong>`
+}
+
+function checkRow(check: AuditCheck, words: Words): Html {
+  const { id, name, ok, detail } = check
+  const t = words.results.recount
+  const sentences: Readonly<Record<string, string>> = t.words
+  const passed = isPending(check) ? t.notYet : t.passed
+  const outcome = ok ? passed : html`<strong>${t.failed}</strong>`
+  const more = detail === undefined ? undefined : html`<br><small>${inEnglish(words, detail)}</small>`
+  return html`<tr><th scope="row" class="short">${id}</th><td>${sentences[id] ?? name}${more}</td><td class="short">${outcome}</td></tr>`
+}

@@ -1,0 +1,36 @@
+/** Defines a layout of a declaration, and the proved results that it draws. */
+import {
+  addFigures,
+  type CertifiedGenesis,
+  type Figures,
+  type ProvedElection,
+  recordFigures,
+  type Trust,
+} from '../../../../client/index.ts'
+
+export interface Layout {
+  hasLanguage(tag: string): boolean
+  /** Returns the HTML of the pages. The layout must have the language. */
+  draw(results: readonly DeclaredResult[], network: Network, language: string, timeZone: string): string
+}
+
+/** The declared result of an election or a poll. */
+export interface DeclaredResult {
+  readonly id: string
+  readonly name: string
+  /** The name of the meeting or of the ballot papers to which the election belongs. */
+  readonly series?: string | undefined
+  /** The election, or all electorates of the poll. Some of those may be void. */
+  readonly parts: readonly (ProvedElection & { readonly electorate?: string })[]
+}
+
+export interface Network {
+  readonly trust: Trust
+  readonly genesis: CertifiedGenesis
+}
+
+/** Returns the figures of a result. Those of a poll are the sum of its electorates. */
+export function declaredFigures({ parts }: DeclaredResult): Figures {
+  const all = parts.map(({ record }) => recordFigures(record))
+  return parts[0]!.electorate === undefined ? all[0]! : addFigures(all)!
+}

@@ -1,0 +1,216 @@
+/**
+ * Writes and verifies the file of a declaration. It has one page for each declared result, and ends with a
+ * comment that holds the proof of these results.
+ *
+ * The text of the pages is not signed. The verifier draws the pages again from the proof alone, and compares
+ * the whole file. So it notices a changed word, a changed figure, and a style that hides either.
+ *
+ * The comment's `version` is the number of the layout. A released layout never changes, and stays for ever.
+ */
+
+import {
+  DECLARATION_PROOF,
+  type ProvedElection,
+  type Trust,
+  verifyDeclarationProof,
+} from '../../../../client/index.ts'
+import { equalBytes, shell, toHex } from '../../../../core/base/index.ts'
+import {
+  decodeJson,
+  hashShape,
+  integerShape,
+  literalShape,
+  objectShape,
+  textShape,
+} from '../../../../core/election/index.ts'
+import {
+  applies,
+  companionOf,
+  type ElectionRecord,
+  electorateUuid,
+  type FindRecord,
+  hasResult,
+  holderOf,
+  isRoster,
+  isSeriesId,
+  isVoid,
+  MAX_UUID_LENGTH,
+  membershipOf,
+  originOf,
+  statusOf,
+  verifyPoll,
+} from '../../../../core/ledger/index.ts'
+import type { Language } from '../../../locales/index.ts'
+import { OfficeError, orFail } from '../../error.ts'
+import { DECLARATION_BYTES_MAX } from '../../limits.ts'
+import { canShowTimesIn, machineTimeZone } from '../../local-time.ts'
+import type { Connection } from '../../network.ts'
+import { requireSameQuestions } from '../../reading/chain/other-questions.ts'
+import { wholePoll, wholeSeries } from '../../reading/chain/series.ts'
+import { statusText } from '../../reading/chain/standing.ts'
+import type { Reporter } from '../../reporter.ts'
+import { oneLine } from '../../text.ts'
+import { describeDifference } from './declaration-difference.ts'
+import type { DeclaredResult, Layout } from './declaration-layout.ts'
+import { LAYOUT_1 } from './layout-1/page.ts'
+import { LAYOUT_2 } from './layout-2/page.ts'
+
+/** The layouts in the order of their numbers, from 1. */
+const LAYOUTS: readonly Layout[] = [LAYOUT_1, LAYOUT_2]
+
+const FILE = objectShape({
+  psephos: literalShape('declaration'),
+  version: integerShape(1, LAYOUTS.length),
+  network: hashShape,
+  id: textShape(MAX_UUID_LENGTH, /^\w+$/),
+  language: textShape(3),
+  timeZone: textShape(64, /^[\w+/:-]+$/),
+  proof: DECLARATION_PROOF,
+})
+type Stated = Parameters<typeof FILE.write>[0]
+
+const OPENING = '<!--{"psephos":"declaration"'
+const CLOSING = '-->'
+
+/**
+ * Returns the text of the HTML file that declares the results of an election, a poll or a series. Fails with
+ * `not-declared` if there is none. Warns of each member of a series that may still get a page.
+ */
+export async function declarationPage(
+  id: string,
+  { client, trust }: Pick<Connection, 'client' | 'trust'>,
+  language: Language = 'en',
+  reporter?: Pick<Reporter, 'warn'>,
+): Promise<string> {
+  const poll = await wholePoll(client, id)
+  const all = (poll ?? (await wholeSeries(client, id)))?.records ?? [(await client.election(id)).record]
+  const records = all.filter((record) => !isRoster(record))
+  const first = records.find(isDeclared)
+  if (first === undefined) throw notDeclared(id, records)
+  for (const record of records.filter((one) => !isDeclared(one) && !isVoid(one)))
+    reporter?.warn(`${oneLine(record.draft.name)} has no page, because its status is ${statusText(record)}`)
+  const needed = records.filter((one) => poll || isDeclared(one) || one.course?.successor !== undefined)
+  const proof = await client.declarationProof(needed.map(({ draft }) => draft.uuid))
+  const own = companionOf(first).timeZone
+  const timeZone = own !== undefined && canShowTimesIn(own) ? own : machineTimeZone()
+  const version = oldestLayoutFor(needed)
+  const shown = LAYOUTS[version - 1]!.hasLanguage(language) ? language : 'en'
+  const stated = { version, network: trust.networkId, id, language: shown, timeZone, proof }
+  return fileOf({ psephos: 'declaration', ...stated }, trust).text
+}
+
+/** Returns the number of the first layout that shows all of these results. The most releases can verify it. */
+function oldestLayoutFor(records: readonly ElectionRecord[]): number {
+  return records.some((record) => applies('reconciliation', record)) ? 2 : 1
+}
+
+function isDeclared(record: ElectionRecord): boolean {
+  return statusOf(record) === 'declared'
+}
+
+function notDeclared(id: string, records: readonly ElectionRecord[]): OfficeError {
+  const why = records.some((record) => !applies('endings', record))
+    ? 'it was drafted before protocol version 5, which has none; psephos records --html writes its report'
+    : records.some(hasResult)
+      ? `its result is provisional until the registrars run: ${shell`psephos election declare ${id} --key REGISTRAR.key --home DIR`}`
+      : `it has no result. To see why: ${shell`psephos election show ${id} --home DIR`}`
+  return new OfficeError('not-declared', `${id} has no declaration: ${why}`)
+}
+
+export interface VerifiedDeclaration {
+  /** The id of the election, poll or series. */
+  readonly id: string
+  readonly results: readonly DeclaredResult[]
+  /** Describes the first place in which the file differs from the pages that its proof gives. */
+  readonly difference: string | undefined
+}
+
+/** Verifies the text of a declaration offline. Throws if its proof fails. Safe to call with hostile input. */
+export async function verifyDeclaration(file: string, trust: Trust): Promise<VerifiedDeclaration> {
+  const start = file.lastIndexOf(OPENING)
+  const json = start < 0 ? '' : file.slice(start + '<!--'.length, file.lastIndexOf(CLOSING))
+  requireKnownLayout(json)
+  const stated = decodeJson(FILE, json, DECLARATION_BYTES_MAX)
+  if (!stated.ok)
+    throw malformed(start < 0 ? 'it has no proof' : `its proof is damaged: ${stated.error.detail}`)
+  const { network, id, timeZone } = stated.value
+  if (!equalBytes(network, trust.networkId))
+    throw new OfficeError(
+      'wrong-network',
+      `the declaration is of network ${toHex(network)}, the genesis file of another`,
+    )
+  const { text, results } = fileOf(stated.value, trust)
+  return { id, results, difference: describeDifference(file, text, timeZone) }
+}
+
+/** Reads only the number, because a later layout may have other fields. */
+function requireKnownLayout(json: string): void {
+  const layout = Number(/^\{"psephos":"declaration","version":(\d{1,9})\b/.exec(json)?.[1])
+  if (layout > LAYOUTS.length)
+    throw new OfficeError(
+      'upgrade-needed',
+      `the declaration has layout ${layout}, which this release of psephos does not know, so nothing was ` +
+        'verified. Install a newer release',
+    )
+}
+
+function malformed(detail: string): OfficeError {
+  return new OfficeError('declaration-malformed', `this is not a declaration as psephos writes it: ${detail}`)
+}
+
+/** Verifies a proof, and draws the file that follows from it. */
+function fileOf(
+  stated: Stated,
+  trust: Trust,
+): { readonly text: string; readonly results: readonly DeclaredResult[] } {
+  const { version, id, language, timeZone, proof } = stated
+  const layout = LAYOUTS[version - 1]!
+  if (!layout.hasLanguage(language) || !canShowTimesIn(timeZone))
+    throw malformed(`the language "${oneLine(language)}" or the time zone ${timeZone} is unknown here`)
+  const { elections, genesis } = orFail(verifyDeclarationProof(proof, trust))
+  if (version < oldestLayoutFor(elections.map(({ record }) => record)))
+    throw malformed('layout 1 would hide the uncertain ballots of an election of protocol version 6')
+  const results = resultsOf(id, elections, trust)
+  if (results.length === 0) throw new OfficeError('bad-proof', `the file proves no declared result of ${id}`)
+  const pages = layout.draw(results, { trust, genesis }, language, timeZone)
+  return { text: `${pages}<!--${FILE.write(stated)}${CLOSING}\n`, results }
+}
+
+/** Returns the declared results that these elections prove for an id. */
+function resultsOf(
+  id: string,
+  elections: readonly ProvedElection[],
+  trust: Trust,
+): readonly DeclaredResult[] {
+  const byUuid = new Map(elections.map((one) => [one.record.draft.uuid, one]))
+  const find: FindRecord = (uuid) => byUuid.get(uuid)?.record
+  if (!byUuid.has(id) && !isSeriesId(id)) return pollResults(id, byUuid, trust)
+  return [...byUuid.values()].flatMap((one) => {
+    const { uuid, name } = one.record.draft
+    const member = membershipOf(originOf(one.record, find))
+    if (!isDeclared(one.record) || (uuid !== id && member?.id !== id)) return []
+    return [{ id: uuid, name, series: member?.series.name, parts: [one] }]
+  })
+}
+
+/** Returns a poll's result only if each electorate is there, with its last copy, and has ended for good. */
+function pollResults(
+  id: string,
+  byUuid: ReadonlyMap<string, ProvedElection>,
+  { networkId }: Trust,
+): readonly DeclaredResult[] {
+  const find: FindRecord = (uuid) => byUuid.get(uuid)?.record
+  const originals: ElectionRecord[] = []
+  while (byUuid.has(electorateUuid(id, originals.length)))
+    originals.push(find(electorateUuid(id, originals.length))!)
+  const names = verifyPoll(networkId, id, originals)
+  if (!names.ok) return []
+  const parts = names.value.electorates.map((electorate, number) => ({
+    electorate,
+    ...byUuid.get(holderOf(originals[number]!, find).draft.uuid)!,
+  }))
+  const records = parts.map(({ record }) => record)
+  requireSameQuestions(records)
+  const isFinal = records.every((one) => isDeclared(one) || (isVoid(one) && !one.course?.successor))
+  return isFinal && records.some(isDeclared) ? [{ id, name: names.value.poll, parts }] : []
+}

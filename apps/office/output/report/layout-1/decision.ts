@@ -1,0 +1,118 @@
+/** Draws the questions of a decision in layout 1, and writes its turnout and its time. */
+import {
+  type DecidedNumbers,
+  type DecidedQuestion,
+  type Decision,
+  withdrawnNames,
+} from '../../../../../client/verdict/index.ts'
+import { exchangeIn } from '../../../../../core/election/internal.ts'
+import { type Html, html, linesHtml, userText } from './markup.ts'
+import { quorumLines, ruleLines } from './rules.ts'
+import { countSentences, type Sentences, verdictSentences } from './sentences.ts'
+import { tableHtml, tableNotes } from './table.ts'
+import type { Words } from './words.ts'
+
+/** Returns the section of a question, and the reasons that it gives. `lot` is the sentence about its lot. */
+export function drawQuestion(
+  one: DecidedQuestion,
+  { headline, reasons: own }: Sentences,
+  lot: readonly string[],
+  decision: Decision,
+  words: Words,
+): { readonly section: Html; readonly reasons: readonly string[] } {
+  const { kind } = one.verdict
+  const reasons = [...own, ...(headline.length > 0 ? paperDoubts(decision, words) : [])]
+  const withdrawn = withdrawnNames(one.question, one.withdrawn).map(words.name)
+  if (withdrawn.length > 0) reasons.unshift(words.verdict.withdrawn({ names: words.format.all(withdrawn) }))
+  if (kind === 'no-quorum') reasons.push(...quorumFigureLines(decision, words))
+  if (decision.isWeightUnderstated && kind !== 'none') reasons.push(words.verdict.weightUnderstated)
+  const notes = one.kind === 'votes' ? tableNotes(one, decision, words) : [words.page.countInAnnex]
+  const section = html`<section><h2>${userText(one.question.question)}</h2>
+<div class="headline">${linesHtml(headline)}</div>${linesHtml([...reasons, ...lot])}
+${one.kind === 'votes' ? tableHtml(one, decision, words) : ''}
+<div class="note">${linesHtml([...notes, ...ruleLines(one.question, one.rule, words)])}</div></section>
+`
+  return { section, reasons }
+}
+
+/** Writes the verdict on a question. */
+export function questionSentences(one: DecidedQuestion, decision: Decision, words: Words): Sentences {
+  return one.kind === 'votes'
+    ? verdictSentences(one.question, one.rule, one.verdict, words)
+    : numbersSentences(one, decision, words)
+}
+
+/** Says how many paper ballots a count of rankings or grades includes. */
+export function sourceLines({ turnout }: Decision, { verdict: t, format }: Words): readonly string[] {
+  const { paper = 0n } = turnout.ballots
+  return paper > 0n ? [t.withPaper({ ballots: format.number(paper) })] : []
+}
+
+function numbersSentences(one: DecidedNumbers, decision: Decision, words: Words): Sentences {
+  const { question, rule, verdict, ballots } = one
+  const { counting, format } = words
+  if (verdict.kind === 'withheld' || verdict.kind === 'no-quorum')
+    return verdictSentences(question, rule, verdict, words)
+  const sources = sourceLines(decision, words)
+  if (verdict.kind === 'count') {
+    const { headline, reasons } = countSentences(verdict.counted, words)
+    return { headline, reasons: [...reasons, ...sources] }
+  }
+  const exchanged = counting.exchanged({ count: format.number(ballots.length) })
+  return { headline: exchangeIn([question]) === undefined ? [] : [exchanged], reasons: sources }
+}
+
+/** Says when a result was declared, and quotes the registrars' remark. */
+export function finalityLines(
+  { finality }: Pick<Decision, 'finality'>,
+  { verdict: t, name, time: timeText }: Words,
+): readonly string[] {
+  if (finality === undefined) return []
+  if (finality.status === 'provisional') return [t.provisional]
+  const { time, remark } = finality
+  const declared = t.declared({ time: timeText(time) })
+  return remark === '' ? [declared] : [declared, t.remark({ remark: name(remark) })]
+}
+
+/** Returns the sentences about the turnout and the quorum. */
+export function turnoutLines(decision: Decision, words: Words): readonly string[] {
+  const { verdict: t, format } = words
+  const { roll, eligible, voters } = decision.turnout
+  const quorum = [...quorumLines(decision.rules, words), ...quorumFigureLines(decision, words)]
+  if (eligible === undefined) return []
+  const needs = decision.rules?.quorum?.needs
+  const offRoll = eligible === roll ? decision.offRoll : 0n
+  const share = format.share(voters.sum - offRoll, eligible, typeof needs === 'object' ? [needs] : [])
+  const lines = [
+    t.turnout({
+      voted: format.number(voters.sum - offRoll),
+      eligible: format.number(eligible),
+      isStated: eligible !== roll,
+      share,
+    }),
+  ]
+  const paper = (voters.paper ?? 0n) - offRoll
+  if (paper > 0n) lines.push(t.ofWhomOnPaper({ voters: format.number(paper) }))
+  if (offRoll > 0n) lines.push(t.offRoll({ voters: format.number(offRoll) }))
+  return [...lines, ...paperDoubts(decision, words), ...quorum]
+}
+
+function quorumFigureLines({ quorum, rules }: Decision, { verdict: t, format }: Words): readonly string[] {
+  if (quorum === undefined) return []
+  const text = (number: bigint): string =>
+    format.votes(number, quorum.counts === 'weights' ? rules?.weightScale : 1)
+  return [t.quorum[quorum.counts]({ needed: text(quorum.needed), reached: text(quorum.reached) })]
+}
+
+/** Says so if strikes are unfinished, or if the paper count was restated or does not fit the strikes. */
+function paperDoubts(
+  { turnout, isPaperUnfinished, isPaperRestated, undecidedStrikes }: Decision,
+  { verdict: t, format }: Words,
+): readonly string[] {
+  const ballots = turnout.ballots.paper
+  const voters = turnout.voters.paper ?? 0n
+  const others = isPaperRestated ? [t.paperRestated] : []
+  if (undecidedStrikes > 0) others.push(t.undecidedStrikes({ voters: format.number(undecidedStrikes) }))
+  if (ballots === undefined || ballots === voters || isPaperUnfinished) return others
+  return [t.paperDiffers({ ballots: format.number(ballots), voters: format.number(voters) }), ...others]
+}

@@ -1,0 +1,144 @@
+/**
+ * Renders the report of an election as one HTML file for long-term storage. The file has no scripts,
+ * external fonts or external images, and its content security policy forbids them. It prints on A4 and Letter
+ * in black and white, with page numbers and repeated headings.
+ */
+
+import { accentsOf } from '../../../../client/drawing/index.ts'
+import type { Figures } from '../../../../client/index.ts'
+import type { AuditReport } from '../../../../core/election/audit/index.ts'
+import { type Picture, pictureUrl } from '../../../../core/election/files/index.ts'
+import { type ByteSource, isUuid } from '../../../../core/election/index.ts'
+import type { Companion, Organiser } from '../../../../core/election/rules/index.ts'
+import { LANGUAGES, type Language } from '../../../locales/index.ts'
+import { writeNewFile } from '../../files.ts'
+import { type Html, html, pageHead, userText } from '../../html.ts'
+import { archiveFacts } from './archive.ts'
+import { checksSection, outcomeText, problemHtml } from './checks.ts'
+import { courseSection, trusteesSection } from './course.ts'
+import { proseHtml } from './drawing.ts'
+import { evidenceSection } from './evidence.ts'
+import { callsHtml, exceptionsIn, figuresOf, organiserIn, type ReportContent } from './figures.ts'
+import { resultSections } from './result.ts'
+import { placeAndTime, rulesSection, standingHtml } from './rules.ts'
+import { styleOf } from './style.ts'
+import { ENGLISH, loadWords, type Words } from './words.ts'
+
+export function reportPage(content: ReportContent, words: Words = ENGLISH): string {
+  const { texts } = words
+  const { chain, board } = content
+  const figures = figuresOf(content, words)
+  const source = chain === undefined ? 'archive' : 'network'
+  const { questions, turnout } = resultSections(figures, words, source, exceptionsIn(content))
+  const isReadable = figures.uuid !== ''
+  const sections: readonly (readonly [string, Html | undefined])[] = [
+    [questionTitle(figures, words), isReadable ? questions : undefined],
+    [words.results.turnout, isReadable ? turnout : undefined],
+    [texts.calls.title, callsHtml(content.calls, words)],
+    [texts.checks.title, board && checksSection(board.audit, words)],
+    [texts.rules.title, isReadable ? rulesSection(content, figures, words) : undefined],
+    [texts.key.title, chain && trusteesSection(chain.records, words)],
+    [texts.course.title, chain && courseSection(chain.records, words)],
+    [texts.evidence.title, evidenceSection(content, words)],
+  ]
+  const body = sections.map(([title, part]) => part && html`<section><h2>${title}</h2>${part}</section>`)
+  return reportFile(
+    {
+      kind: texts.kind,
+      title: texts.title({ name: figures.name }),
+      id: isUuid(figures.uuid) ? figures.uuid : '',
+      figures,
+      first: content,
+      chain,
+      verdict: verdict(content, figures, words),
+    },
+    body,
+    words,
+  )
+}
+
+/** The content of a report's first page. */
+interface Cover {
+  /** The election whose organiser heads the report. */
+  readonly first: ReportContent | undefined
+  readonly chain: ReportContent['chain'] | undefined
+  readonly kind: string
+  readonly title: string
+  /** The id of the election or poll, printed at the foot of each page. */
+  readonly id: string
+  readonly figures: Pick<Figures, 'name' | 'description'>
+  readonly verdict: Html
+}
+
+export function reportFile(cover: Cover, sections: readonly (Html | undefined)[], words: Words): string {
+  const { texts } = words
+  const { direction } = LANGUAGES[texts.tag]
+  const { kind, title, id, figures, first = {}, chain, verdict } = cover
+  const { name, description } = figures
+  const organiser = organiserIn(first)
+  const style = styleOf(id, texts) + (organiser ? letterheadStyle(organiser) : '')
+  const hasPictures = first.logo !== undefined
+  const practice = chain?.trust.genesis.practice && html`<p><strong>${texts.practice}</strong></p>`
+  const page = html`${pageHead({ language: texts.tag, direction, title, style, hasPictures })}
+<body>
+<main>
+<header>${organiser && letterheadHtml(organiser, first.logo)}<p class="kind">${kind}</p><h1>${userText(name)}</h1>
+${practice}${proseHtml(description)}
+${chain && placeAndTime(chain, words)}
+<p class="verdict">${verdict}</p></header>
+${sections}
+</main>
+</body>
+</html>
+`
+  // Remove the white space that missing parts leave at the ends of lines.
+  return page.text.replace(/[ \t]+$/gm, '')
+}
+
+function questionTitle({ result, gap }: Figures, { texts, results }: Words): string {
+  if (result === undefined) return results.questions
+  return gap === 'unverified' ? texts.result.claimed : results.result
+}
+
+/**
+ * Summarises the state of the election and the outcome of the audit. If there is a problem, reports only the
+ * problem.
+ */
+function verdict({ chain, board, problem }: ReportContent, { result }: Figures, words: Words): Html {
+  if (board !== undefined && !board.audit.ok) return html`<strong>${outcomeText(board.audit, words)}</strong>`
+  if (problem !== undefined) return problemHtml(problem, words)
+  const alone = result === undefined ? words.texts.noResult : words.texts.hasResult
+  const standing = chain === undefined ? alone : standingHtml(chain.records.read.record, words)
+  return html`<strong>${standing}</strong> ${board && outcomeText(board.audit, words)}`
+}
+
+export async function writeReport(
+  file: string,
+  archive: ByteSource,
+  audit: AuditReport,
+  language?: Language,
+  companion?: Companion,
+): Promise<void> {
+  const words = await loadWords(language)
+  await writeNewFile(
+    file,
+    reportPage({ board: { facts: archiveFacts(archive), audit }, companion }, words),
+    0o644,
+  )
+}
+
+/** Heads a report with its organiser's name, logo and colour. */
+function letterheadHtml({ name }: Organiser, logo: Picture | undefined): Html {
+  const picture = logo && html`<img src="${pictureUrl(logo)}" alt="">`
+  return html`<p class="letterhead">${picture}${userText(name)}</p>`
+}
+
+/** Returns the style of the letterhead. Only headings and lines get the colour. */
+function letterheadStyle({ colour = '#111111' }: Organiser): string {
+  const { light } = accentsOf(colour)
+  return `.letterhead { display: flex; gap: 1em; align-items: center; margin: 0 0 1.4em; padding-bottom: .7em;
+  border-bottom: 3pt solid; font-size: 13pt; font-weight: bold }
+.letterhead img { max-height: 16mm; max-width: 40% }
+.letterhead, h2 { color: ${light}; border-color: ${light} }
+`
+}

@@ -1,0 +1,127 @@
+/** Renders a result and its turnout as sections of a report. */
+
+import { methodText, tieRules } from '../../../../client/counting/index.ts'
+import { drawQuestion, paragraphs } from '../../../../client/drawing/index.ts'
+import { votesText } from '../../../../client/format/index.ts'
+import type { Figures, PaperFigures, ResultRow } from '../../../../client/index.ts'
+import { costText, quorumLines } from '../../../../client/rules/index.ts'
+import {
+  countWordsOf,
+  type DecidedQuestion,
+  type Decision,
+  decide,
+  type QuestionView,
+  resultView,
+} from '../../../../client/verdict/index.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
+import { statedMethod } from '../../../../core/election/internal.ts'
+import { rangeValues } from '../../../locales/index.ts'
+import { type Html, html, userText } from '../../html.ts'
+import { ruleText } from '../../plans/drafts/preview.ts'
+import { drawingHtml } from './drawing.ts'
+import { type Exceptions, pair } from './figures.ts'
+import { ENGLISH, type Words } from './words.ts'
+
+/** Renders the questions and the turnout. Until there is a result, a question shows its rule and answers. */
+export function resultSections(
+  figures: Figures,
+  words: Words = ENGLISH,
+  source: 'network' | 'archive' = 'network',
+  exceptions: Exceptions = {},
+): { readonly questions: Html; readonly turnout: Html } {
+  const decision = decide(figures, source)
+  const view = resultView(decision, words.verdicts)
+  const questions = decision.questions.map((one, i) => {
+    const shown = view.questions[i]!
+    const content = decision.isTallied ? drawingHtml(drawQuestion(shown)) : answersHtml(one, shown, words)
+    return html`<h3>${userText(shown.question)} <small>(${ruleOf(one.question, words)})</small></h3>${content}`
+  })
+  const note = figures.paper?.totals && html`<p class="note">${words.results.paperUnchecked}</p>`
+  const lines = figures.roll === undefined ? quorumLines(figures.rules, words.verdicts) : view.turnout
+  const numbers = turnoutTable(decision, source === 'archive' ? 'unknown' : figures.paper, exceptions, words)
+  return { questions: html`${questions}${note}`, turnout: html`${drawingHtml(paragraphs(lines))}${numbers}` }
+}
+
+function answersHtml(one: DecidedQuestion, view: QuestionView, { verdicts }: Words): Html {
+  const { question, rule } = one
+  const labels =
+    one.kind === 'numbers'
+      ? one.question.answers.map(userText)
+      : one.rows.map((row) => labelHtml(row, verdicts.verdict.blank))
+  const items = labels.map((label, i) => {
+    const cost = costText(i, rule, verdicts)
+    return html`<li>${label}${cost && ` (${cost})`}</li>`
+  })
+  const lines = [...view.rule, ...tieRules(question, countWordsOf(verdicts))]
+  return html`${drawingHtml(paragraphs(lines))}<ul>${items}</ul>`
+}
+
+/** Says what a voter may choose. English reports use the same sentence as the draft's preview. */
+function ruleOf(question: AnyQuestion, words: Words): string {
+  const { texts, results, format } = words
+  const counting = countWordsOf(words.verdicts)
+  if (words.texts.tag === 'en') return ruleText(question)
+  if (isLists(question)) return texts.result.oneList
+  if (!isNumbers(question))
+    return results.rule({
+      ...rangeValues(question.min, question.max),
+      isBlankAllowed: question.blank === true,
+    })
+  const parts = [methodText(question, counting) ?? texts.result.noMethod]
+  const stated = statedMethod(question)
+  if (stated?.grades.length) parts.push(counting.texts.grades({ grades: format.names(stated.grades) }))
+  if (stated?.method === 'score') parts.push(texts.result.mostPoints({ most: stated.settings.most ?? 1 }))
+  if (stated?.isBlankAllowed === false) parts.push(texts.result.noBlank)
+  return parts.join('; ')
+}
+
+/** Returns the label of an answer. A list's name is bold, so that it stands out from its candidates. */
+function labelHtml(row: ResultRow, blank: string): Html {
+  if (row.kind === 'blank') return html`${blank}`
+  return row.kind === 'list' ? html`<strong>${userText(row.name)}</strong>` : userText(row.name)
+}
+
+/**
+ * Renders the numbers of voters and ballots. `paper` is `unknown` if the report is made from an archive
+ * alone.
+ */
+function turnoutTable(
+  { turnout, rules }: Decision,
+  paper: PaperFigures | 'unknown' | undefined,
+  { isOneBallot, isCancelled, hasFailed, hasRevoked }: Exceptions,
+  words: Words,
+): Html {
+  const { roll, voters, cast, replaced, weights } = turnout
+  const { number } = words.format
+  const t = words.texts.turnout
+  const rows: Html[] = []
+  if (roll !== undefined) rows.push(pair(t.roll, number(roll)))
+  if (paper !== 'unknown') rows.push(pair(words.results.voted, number(voters.sum)))
+  if (paper !== undefined) rows.push(pair(words.results.votedElectronically, number(voters.electronic)))
+  rows.push(
+    pair(t.cast, number(cast)),
+    pair(hasRevoked ? words.texts.changes.replaced : t.replaced, number(replaced)),
+  )
+  const hasPaper = typeof paper === 'object'
+  if (hasPaper) rows.push(...paperRows(paper, words))
+  const votes = (weight: bigint): string => votesText(weight, rules?.weightScale, words.format)
+  if (weights !== undefined)
+    rows.push(pair(t.weightOfAll, votes(weights.roll)), pair(t.weightOfVoted, votes(weights.voted)))
+  const rule = isOneBallot ? words.changes.changes.provisions.oneBallot : t.note({ hasPaper })
+  const note = isCancelled ? words.results.recount.cancelled : rule
+  return html`<table class="pairs"><tbody>${rows}</tbody></table>
+    ${hasFailed ? undefined : html`<p class="note">${note}</p>`}`
+}
+
+function paperRows({ struck, undecided, leftOut, totals }: PaperFigures, words: Words): readonly Html[] {
+  const { number } = words.format
+  const t = words.texts.turnout
+  const rows = [pair(t.struck, number(struck)), pair(t.leftOut, number(leftOut))]
+  if (undecided > 0) rows.push(pair(t.undecided, number(undecided)))
+  if (totals === undefined) return [...rows, pair(words.results.paperBallots, t.noTotals)]
+  const ballots = number(totals.ballots)
+  return [
+    ...rows,
+    pair(words.results.paperBallots, totals.ballots === struck ? ballots : t.mismatch({ ballots })),
+  ]
+}

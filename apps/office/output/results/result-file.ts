@@ -1,0 +1,138 @@
+/** Writes a result as a table for spreadsheet programs, or as a file that other programs count again. */
+
+import { extname } from 'node:path'
+import type { Figures } from '../../../../client/index.ts'
+import {
+  type DecidedNumbers,
+  type DecidedQuestion,
+  type Decision,
+  decide,
+  publishedCount,
+  resultView,
+} from '../../../../client/verdict/index.ts'
+import type { Method } from '../../../../core/election/counting/index.ts'
+import { exchangeIn } from '../../../../core/election/internal.ts'
+import { ENGLISH_VERDICTS } from '../../english.ts'
+import { OfficeError, usageError } from '../../error.ts'
+import { requireFree, writeNewFile } from '../../files.ts'
+import { KINDS } from '../../reading/ballots/kinds.ts'
+import { ballotsBlt, ballotsCsv } from '../../reading/ballots/write.ts'
+import { writeTable } from '../../spreadsheet.ts'
+import { count } from '../../text.ts'
+import { budgetFile, isBudget } from './budget-file.ts'
+import { resultSheet } from './result-sheet.ts'
+
+export interface SaveOptions {
+  /** The path of a new file. Its extension selects the format. */
+  readonly save?: string
+  /** Whether a CSV file gets the rankings or grades instead of the result. */
+  readonly ballots?: boolean
+  /** The number of the question whose ballots or budget are written, from 1. */
+  readonly question?: number
+}
+
+export interface ResultFile {
+  readonly path: string
+  readonly format: 'table' | 'ballots' | 'blt' | 'pb'
+  readonly question: number | undefined
+}
+
+type Rows = readonly (readonly string[])[]
+
+/** Returns the file that the options ask for, if any. Fails if they do not fit together, or if it exists. */
+export async function resultFileOf(options: SaveOptions): Promise<ResultFile | undefined> {
+  const { save: path, ballots = false, question } = options
+  if (path === undefined) {
+    if (ballots || question !== undefined) throw usageError('--ballots and --question need --save FILE')
+    return undefined
+  }
+  const format = formatOf(path, ballots)
+  if (format === 'table' && question !== undefined)
+    throw usageError('the table has all questions; use --question only with --ballots, .blt or .pb')
+  await requireFree(path)
+  return { path, format, question }
+}
+
+function formatOf(path: string, hasBallots: boolean): ResultFile['format'] {
+  const extension = extname(path).toLowerCase()
+  if (extension === '.blt') return 'blt'
+  if (extension === '.csv') return hasBallots ? 'ballots' : 'table'
+  if (hasBallots) throw usageError(`${path}: with --ballots, the name must end in .csv or .blt`)
+  if (extension === '.xlsx') return 'table'
+  if (extension === '.pb') return 'pb'
+  throw usageError(`${path}: the name must end in .csv or .xlsx for a table, or in .blt or .pb for a recount`)
+}
+
+/** Writes the file, and returns a sentence about its content. `table` begins with its heading. */
+export async function saveResult(file: ResultFile, figures: Figures, table: Rows): Promise<string> {
+  const decision = decide(figures)
+  if (file.format === 'pb') return saveBudget(file, figures, decision)
+  if (file.format !== 'table') return saveBallots(file, figures, decision)
+  const [heading = [], ...rows] = table
+  const cover = resultSheet('Result', figures, resultView(decision, ENGLISH_VERDICTS))
+  await writeTable(file.path, heading, rows, 0o644, cover)
+  return `${file.path} has this result as a table.`
+}
+
+async function saveBallots(file: ResultFile, { name }: Figures, decision: Decision): Promise<string> {
+  const ranked = decision.questions.map((one) =>
+    one.kind === 'numbers' && exchangeIn([one.question]) === undefined ? one : undefined,
+  )
+  const one = chosenAmong(ranked, file, 'rankings or grades')
+  requireComplete(one, file)
+  if (one.verdict.kind === 'no-quorum')
+    throw usageError(
+      `${file.path} was not written: the quorum was missed, but a recount of the file would name winners. ` +
+        'A table in .csv or .xlsx has the figures, and psephos export writes all ballots',
+    )
+  const { ballots } = one
+  const counted = publishedCount(one)
+  const text =
+    file.format === 'blt'
+      ? counted && ballotsBlt({ ...counted, ballots, title: name })
+      : standingCsv(one, counted?.method)
+  if (text === undefined)
+    throw usageError('a BLT file needs a method that counts rankings; use --save NAME.csv --ballots')
+  await writeNewFile(file.path, text, 0o644)
+  return file.format === 'blt'
+    ? `${file.path} has each ranking as far as it counts, and no invalid ballots.`
+    : `${file.path} has the rankings or grades of ${count(ballots.length, 'ballot')}.`
+}
+
+/** Writes the ballots without withdrawn answers. Refuses such rankings, which would have empty places. */
+function standingCsv({ question, ballots, withdrawn }: DecidedNumbers, method: Method | undefined): string {
+  if (withdrawn.length > 0 && method !== undefined && KINDS[method] === 'places')
+    throw usageError('a CSV file of rankings cannot say that a candidate has withdrawn; use --save NAME.blt')
+  const standing = <T>(all: readonly T[]): readonly T[] =>
+    all.filter((_, i) => !withdrawn.some(({ answer }) => answer === i))
+  return ballotsCsv({ answers: standing(question.answers), ballots: ballots.map(standing) })
+}
+
+async function saveBudget(file: ResultFile, figures: Figures, decision: Decision): Promise<string> {
+  const budgets = decision.questions.map((one) => (isBudget(one) ? one : undefined))
+  const one = chosenAmong(budgets, file, 'a budget')
+  requireComplete(one, file)
+  await writeNewFile(file.path, budgetFile(one, figures), 0o644)
+  return `${file.path} has the cost and the votes of each project, but no single ballots.`
+}
+
+/** Picks the question to write. `questions` has undefined for each question that lacks the `content`. */
+function chosenAmong<T>(questions: readonly (T | undefined)[], file: ResultFile, content: string): T {
+  const numbers = questions.flatMap((one, i) => (one === undefined ? [] : [i + 1]))
+  if (numbers.length === 0)
+    throw usageError(`no question has ${content}; save the result as a table, in .csv or .xlsx`)
+  const number = file.question ?? (numbers.length === 1 ? numbers[0] : undefined)
+  const chosen = number === undefined ? undefined : questions[number - 1]
+  if (chosen !== undefined) return chosen
+  throw usageError(`choose a question with ${content}: --question ${numbers.join(' or ')}`)
+}
+
+/** Fails if the verdict is withheld, because another program would name winners from the file. */
+function requireComplete({ verdict }: DecidedQuestion, { path }: ResultFile): void {
+  if (verdict.kind !== 'withheld') return
+  throw new OfficeError(
+    'not-tallied',
+    `${path} was not written, because a recount of it could name wrong winners. ` +
+      `${ENGLISH_VERDICTS.verdict.gaps[verdict.gap]} A table in .csv or .xlsx has the figures so far`,
+  )
+}

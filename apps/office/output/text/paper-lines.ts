@@ -1,0 +1,47 @@
+/** Writes the figures of paper totals in English, for a registrar who is about to sign them. */
+
+import { votesText } from '../../../../client/format/index.ts'
+import { isNumbers } from '../../../../core/election/index.ts'
+import type { PaperTotals } from '../../../../core/ledger/index.ts'
+import {
+  type CountingSheet,
+  type Figure,
+  figuresOf,
+  labelParts,
+  type Row,
+  type RowWords,
+  rowScale,
+} from '../../reading/ballots/paper-figures.ts'
+import { oneLine } from '../../text.ts'
+
+const WORDS: RowWords = {
+  ballots: 'paper ballots',
+  weight: 'their total weight',
+  blank: '(blank)',
+  invalid: '(invalid)',
+  emptyOrInvalid: '(empty or invalid)',
+}
+
+export function figureText(sheet: CountingSheet, figure: Figure): string {
+  const label = oneLine(labelParts(sheet, figure, WORDS).join(', '))
+  const { kind, value } = figure
+  return kind === 'pile' && value !== undefined
+    ? `${value} x ${label}`
+    : `${label}: ${valueText(sheet, figure, value)}`
+}
+
+export function valueText(sheet: CountingSheet, row: Row, value: bigint | undefined): string {
+  return value === undefined ? 'missing' : votesText(value, rowScale(sheet, row))
+}
+
+/** Writes totals with a line for each figure. */
+export function countLines(sheet: CountingSheet, totals: PaperTotals): readonly string[] {
+  const figures = figuresOf(sheet, totals)
+  const weight = figures.filter(({ kind }) => kind === 'weight').map((one) => `  ${figureText(sheet, one)}`)
+  const questions = sheet.questions.flatMap((question, i) => [
+    `  ${oneLine(question.question)}`,
+    ...figures.filter((one) => one.question === i).map((one) => `    ${figureText(sheet, one)}`),
+    ...(isNumbers(question) && totals.details === undefined ? ['    not part of this count'] : []),
+  ])
+  return [...weight, ...questions]
+}

@@ -1,0 +1,106 @@
+/** Describes the plan of a request in English, for commands and programs. */
+
+import { reconciliationView } from '../../../../client/changes/index.ts'
+import { reconciliationOf } from '../../../../client/index.ts'
+import { groupBy } from '../../../../core/base/index.ts'
+import type { ElectionRecord } from '../../../../core/ledger/index.ts'
+import { isSameAct } from '../../../../core/ledger/index.ts'
+import { ENGLISH_CHANGES } from '../../english.ts'
+import type { Session, SigningKey } from '../../offices.ts'
+import type { AnyPlan } from '../../plans/changes/plan.ts'
+import { electionName, registrarIndex } from '../../plans/changes/requests.ts'
+import type { Contest } from '../../plans/ending/declaration.ts'
+import type { CosigningPlan } from '../../plans/requests/cosign.ts'
+import { sheetOf } from '../../reading/ballots/paper-figures.ts'
+import { type AnyRequested, idOf, outcomeOf, waitingActs } from '../../reading/chain/standing.ts'
+import { count, indent, pairs } from '../../text.ts'
+import { consequenceLines, requestLines } from './changes.ts'
+import { countLines } from './paper-lines.ts'
+import { resultText } from './result-text.ts'
+
+/** Returns the lines that a registrar reads before signing. */
+export function previewLines(
+  plan: AnyPlan,
+  notes: readonly string[],
+  { genesis, key }: Session,
+): readonly string[] {
+  const preview = byElection(plan.requests, (one) => [
+    ...requestLines(one, genesis),
+    plan.office === 'administrator'
+      ? 'No registrar remains, so your signature makes this change.'
+      : effectLine(one, plan.requests, key),
+    ...rivalLines(one),
+  ])
+  const hasReason = plan.requests.some(({ request }) => request.reason !== '')
+  return [
+    preview,
+    '',
+    ...notes,
+    ...leftOutLines(plan),
+    ...(hasReason ? ['The reason stays public for ever.'] : []),
+  ]
+}
+
+/** Returns the lines that a registrar reads before taking a signature back. */
+export function retractionLines({ requests }: AnyPlan, { genesis }: Session): readonly string[] {
+  return [...requestLines(requests[0]!, genesis), 'You are about to take your signature back.']
+}
+
+/** Returns the figures that a signature confirms, and its consequences. `id` is the id that the user named. */
+export function notesOf({ requests, contests = [] }: CosigningPlan, id: string): readonly string[] {
+  const figures = requests.flatMap(({ record, request: { change } }) => {
+    if (change.kind === 'totals') return countLines(sheetOf(record), change.totals)
+    return change.kind === 'release' ? reconciliationLines(record) : []
+  })
+  return [...figures, ...contestLines(contests), ...consequenceLines(requests, id)]
+}
+
+/** Names the elections that a plan does not reach. */
+export function leftOutLines({ leftOut }: AnyPlan): readonly string[] {
+  return leftOut.map(({ record, why }) => `NOT CHANGED: ${electionName(record)}: ${why}.`)
+}
+
+/** Writes lines below the name of their election. Elections with the same lines share them. */
+export function byElection<T extends AnyRequested>(
+  all: readonly T[],
+  linesOf: (one: T) => readonly string[],
+): string {
+  return [...groupBy(all, (one) => indent(linesOf(one).join('\n')))]
+    .flatMap(([text, group]) => [...group.map(({ record }) => `Election ${electionName(record)}`), text])
+    .join('\n')
+}
+
+function effectLine(signing: AnyRequested, all: readonly AnyRequested[], key: SigningKey): string {
+  const seat = registrarIndex(signing.record, key)
+  if (seat < 0) return 'Its own registrars must sign, too.'
+  if (outcomeOf(signing).signers.includes(seat)) return 'You have signed this request already.'
+  const lacked = (one: AnyRequested): number =>
+    outcomeOf(one).missing - Number(registrarIndex(one.record, key) >= 0)
+  if (lacked(signing) > 0) return `After yours, it needs ${count(lacked(signing), 'more signature')}.`
+  return signing.whole && all.some((one) => one.whole && lacked(one) > 0)
+    ? 'After yours, it waits for the registrars of its other elections.'
+    : 'Your signature makes this change.'
+}
+
+function rivalLines(signing: AnyRequested): readonly string[] {
+  return waitingActs([signing.record])
+    .filter((one) => isSameAct(one.request.change, signing.request.change) && idOf(one) !== idOf(signing))
+    .map((one) => `Request ${idOf(one)} asks for the same, but its signatures count separately.`)
+}
+
+function reconciliationLines(record: ElectionRecord): readonly string[] {
+  const { heading, rows, doubts, lines } = reconciliationView(reconciliationOf(record), ENGLISH_CHANGES)
+  const figures = pairs(rows.map(({ label, value }) => [label, value] as const))
+  return [`${heading} of ${electionName(record)}`, indent([figures, ...doubts, ...lines].join('\n')), '']
+}
+
+/** Shows the results that a declaration makes final. */
+function contestLines(contests: readonly Contest[]): readonly string[] {
+  return contests.flatMap(({ records, decision }) => [
+    records.length > 1
+      ? `The result of all ${records.length} electorates`
+      : `The result of ${electionName(records[0]!)}`,
+    indent(resultText(decision)),
+    '',
+  ])
+}

@@ -1,0 +1,298 @@
+/**
+ * Plans and signs every request: a new one, a further signature, and a retraction. Also plans the withdrawal of
+ * a draft. The plans of `../ending/` are signed here, too.
+ */
+
+import { groupBy, shell, toHex } from '../../../../core/base/index.ts'
+import {
+  awaitsCount,
+  type ElectionRecord,
+  faultOfChange,
+  hasResult,
+  isBeforeClosing,
+  isMotion,
+  isPlanChange,
+  isSameAct,
+  isVoid,
+  isVoterChange,
+  type MadeChange,
+  madeChanges,
+  membershipOf,
+  type PlanChange,
+  pollIdIn,
+  provisionsOf,
+  requestId,
+  resultFigures,
+  statusOf,
+  type WholeAct,
+} from '../../../../core/ledger/index.ts'
+import { OfficeError, usageError } from '../../error.ts'
+import type { Session } from '../../offices.ts'
+import type { Approved, Plan } from '../../plan.ts'
+import type { Problem } from '../../problem.ts'
+import {
+  type AnyRequested,
+  type AnyStatus,
+  type ChangeStatus,
+  idOf,
+  isChange,
+  obstacleTo,
+  outcomeOf,
+  pendingIn,
+  type RequestedChange,
+} from '../../reading/chain/standing.ts'
+import {
+  checkedReason,
+  electionName,
+  isJoint,
+  type ProposedChange,
+  planRequests,
+  refused,
+  registrarIndex,
+  requirePossible,
+  requireWithdrawable,
+  type Signer,
+} from './requests.ts'
+import { type Intent, wishesOf } from './scope.ts'
+import { signRequests } from './send.ts'
+import { requireVoidable } from './voiding.ts'
+import { withdrawDrafts } from './withdraw-drafts.ts'
+
+export interface ChangePlan<A extends WholeAct = PlanChange> extends Plan {
+  /** `change` gives a signature, whichever act the requests ask for. */
+  readonly act: 'change' | 'retraction' | 'draft-withdrawal'
+  /** The content leaves out only their expiry, because that of a new request follows the clock. */
+  readonly requests: readonly RequestedChange<A>[]
+  /** The given elections that lack the change, and that this signature does not reach. */
+  readonly leftOut: readonly { readonly record: ElectionRecord; readonly why: string }[]
+  /** If no request is left to sign, the earlier changes that have done the work. */
+  readonly fulfilled: readonly RequestedChange[]
+}
+
+/** The plan of a request for any act. */
+export type AnyPlan = ChangePlan<WholeAct>
+
+type Records = readonly ElectionRecord[]
+
+/** Returns the plan to sign exactly these requests. */
+export function changePlan<A extends WholeAct = PlanChange>(
+  requests: readonly RequestedChange<A>[],
+  act: ChangePlan['act'] = 'change',
+): ChangePlan<A> {
+  const hasCallers = requests.some((one) => provisionsOf(one.record).returnCodes && endsEarlier(one))
+  const earlierEnd: Problem = { code: 'earlier-end', message: (t) => t.returnCodes.earlierEnd }
+  return {
+    act,
+    office: act === 'draft-withdrawal' ? 'administrator' : 'registrar',
+    elections: requests.map(({ record }) => record.draft.uuid),
+    content: requests.map(({ record, request: { change, reason } }) => [
+      requestId({ parts: [{ uuid: record.draft.uuid, act: change }], reason, expiresAt: 0 }),
+      // After the closing, the same request reopens the voting or starts the count.
+      isPlanChange(change) && awaitsCount(record),
+      ...(change.kind === 'cancel' && hasResult(record) ? [resultFigures(record)] : []),
+    ]),
+    problems: act === 'change' && hasCallers ? [earlierEnd] : [],
+    requests,
+    leftOut: [],
+    fulfilled: [],
+  }
+}
+
+function endsEarlier({ record, request: { change } }: AnyRequested): boolean {
+  if (change.kind === 'close') return statusOf(record) !== 'on-hold'
+  return change.kind === 'move' && change.to < change.from
+}
+
+/**
+ * Plans a change of all these elections. It leaves out only those that do not need it, and fails if another one
+ * cannot take it. Before protocol version 5, it also leaves out those in which the signer has no seat.
+ */
+export function planChange(
+  records: Records,
+  intent: Intent,
+  reason: string | undefined,
+  signer: Signer,
+): ChangePlan {
+  if (intent.kind === 'cancel') requireVoidable(records, records)
+  const wishes = wishesOf(records, intent)
+  const wanted = wishes.filter((wish) => fulfilmentOf(wish) === undefined)
+  if (wanted.length === 0)
+    return { ...changePlan([]), fulfilled: wishes.map((one) => ({ ...one, ...fulfilmentOf(one)! })) }
+  const leftOut = wanted.flatMap((wish) => {
+    const { record, change } = wish
+    const fault = faultOfChange(record, change, Date.now())
+    if (fault !== undefined && !canDoWithout(wish))
+      throw refused(record, wishes.length > 1 ? `${fault}. So none of the elections was changed` : fault)
+    const isForeign = !isJoint(wish) && registrarIndex(record, signer) < 0
+    const why = fault ?? (isForeign ? 'its own registrars must sign' : undefined)
+    return why === undefined ? [] : [{ record, why }]
+  })
+  const possible = wanted.filter(({ record }) => !leftOut.some((one) => one.record === record))
+  return { ...changePlan(planRequests(possible.length > 0 ? possible : wanted, reason, signer)), leftOut }
+}
+
+/** Whether the other members of a poll or series can change although this one cannot. */
+function canDoWithout({ record, change }: ProposedChange): boolean {
+  if (isVoid(record) || isMotion(record)) return true
+  if (change.kind === 'move') return change.to === change.from
+  return change.kind === 'close' && !isBeforeClosing(record)
+}
+
+/** Returns the earlier change that fulfils a wish, so that a repeated command does not fail. */
+function fulfilmentOf({ record, change }: ProposedChange): MadeChange | undefined {
+  if (faultOfChange(record, change, Date.now()) === undefined) return undefined
+  if (isVoid(record) && change.kind !== 'cancel') return undefined
+  const made = madeChanges(record)
+  if (change.kind !== 'move' && change.kind !== 'close')
+    return made.find(({ request }) => isSameAct(request.change, change))
+  const last = made.findLast(({ request }) => ['move', 'close'].includes(request.change.kind))
+  const isReached = change.kind === 'close' || change.to === change.from
+  return isReached && last?.request.change.kind === change.kind ? last : undefined
+}
+
+/**
+ * Finds a request by its whole id, with its part in each election. `records` must have all elections that it
+ * names. Fails if none has it.
+ */
+export function requestsCalled(id: string, records: Records, now: number = Date.now()): readonly AnyStatus[] {
+  const all = records.flatMap((record): readonly AnyRequested[] => [
+    ...madeChanges(record).map(({ request }) => ({ record, request })),
+    ...pendingIn(record),
+  ])
+  const named = all.filter((one) => idOf(one) === id.toLowerCase())
+  const wholes = new Set(named.flatMap(({ whole }) => (whole ? [toHex(whole.id)] : [])))
+  const found = all.filter((one) => named.includes(one) || (one.whole && wholes.has(toHex(one.whole.id))))
+  if (found.length > 0) return found.map((one) => outcomeOf(one, now))
+  const isOver = records.some((record) =>
+    record.requests?.spent.some((one) => id.length > 8 && toHex(one.id).startsWith(id.toLowerCase())),
+  )
+  throw new OfficeError(
+    'unknown-request',
+    isOver
+      ? `request ${id} has been made or retracted; psephos election show says how the election stands`
+      : `no request has the id ${id}, or it was retracted or has expired; psephos change list shows the whole ids`,
+  )
+}
+
+/** Splits parts into their requests, the one with the most elections first. Fails if a request lacks a part. */
+function wholesAmong<T extends AnyRequested>(parts: readonly T[]): readonly (readonly T[])[] {
+  const wholes = [
+    ...groupBy(parts, (one) => (one.whole ? toHex(one.whole.id) : one.record.draft.uuid)).values(),
+  ]
+  if (wholes.some((own) => own.length < (own[0]!.whole?.elections ?? 1)))
+    throw usageError('this request names further elections; give the id of their poll or series')
+  return wholes.sort((one, other) => other.length - one.length)
+}
+
+/** Plans a further signature under a change. Refuses changes that the signer cannot judge by their text. */
+export function planCosigning(records: Records, id: string, signer: Signer): ChangePlan {
+  const found = requestsCalled(id, records).filter(isChange)
+  if (found.length === 0) throw usageError(`request ${id} is no change of plans`)
+  if (found.every(({ state }) => state === 'made')) return { ...changePlan([]), fulfilled: found }
+  const { change } = found[0]!.request
+  if (isVoterChange(change))
+    throw usageError(
+      'this request is about a voter, who must be found in your own register. ' +
+        shell`Sign it with psephos change ${change.kind}`,
+    )
+  const member = membershipOf(found[0]!.record)
+  if (change.kind === 'open' && member?.series.kind === 'meeting')
+    throw usageError(
+      'this request opens a motion, whose codes must still be valid. Sign it with ' +
+        shell`psephos meeting open ${member.id} ${member.number} --motions FILE ` +
+        '--key REGISTRAR.key --home DIR',
+    )
+  const own = signable(found, signer)
+  if (change.kind === 'cancel')
+    requireVoidable(
+      own.map(({ record }) => record),
+      records,
+    )
+  // Before protocol version 5, the first signer may have asked in only some electorates of a poll.
+  for (const record of change.kind === 'withdraw' ? records : []) {
+    const isOfPoll = pollIdIn(record.draft.uuid) !== undefined && !isVoid(record)
+    if (isOfPoll && !fulfilmentOf({ record, change })) requirePossible({ record, change }, Date.now())
+  }
+  const leftOut = records
+    .filter((record) => !isVoid(record) && !own.some((one) => one.record === record))
+    .filter((record) => !madeChanges(record).some(({ request }) => isSameAct(request.change, change)))
+    .map((record) => ({ record, why: 'the request does not wait for your signature there' }))
+  return { ...changePlan<PlanChange>(own), leftOut }
+}
+
+/** Returns the parts that a registrar signs for one id. Fails if the act has become impossible in one of them. */
+export function signable<T extends AnyStatus>(found: readonly T[], signer: Signer): readonly T[] {
+  const open = found.filter(({ state }) => state !== 'made')
+  // Before protocol version 5, an election whose voting has ended can no longer follow the others.
+  const lapsed = open.find(
+    (one) => one.state === 'lapsed' && (one.whole !== undefined || !isChange(one) || !canWaive(one)),
+  )
+  if (lapsed !== undefined || open.every(({ state }) => state === 'lapsed'))
+    throw new OfficeError('change-invalid', lapseLine(lapsed ?? found[0]!))
+  const wholes = wholesAmong(open.filter(({ state }) => state === 'waiting')).filter((parts) =>
+    parts.some(({ record }) => registrarIndex(record, signer) >= 0),
+  )
+  if (wholes.length === 0)
+    throw new OfficeError('unknown-registrar', 'this request waits for other registrars')
+  // Equal changes of different elections have one id. The signer gets the widest of their requests.
+  return wholes.filter((parts) => parts === wholes.find((one) => one[0]!.whole) || !parts[0]!.whole).flat()
+}
+
+function canWaive({ record, request: { change } }: RequestedChange): boolean {
+  return faultOfChange(record, change, Date.now()) === undefined || canDoWithout({ record, change })
+}
+
+/** Plans to take a signature back, whatever the request asks for. */
+export function planRetraction(records: Records, id: string, signer: Signer): AnyPlan {
+  const own = wholesAmong(requestsCalled(id, records)).filter((parts) =>
+    parts.some(({ record, signers }) => signers.includes(registrarIndex(record, signer))),
+  )
+  if (own.length === 0) throw new OfficeError('change-invalid', 'this request has no signature of yours')
+  return changePlan(own.flat(), 'retraction')
+}
+
+/** Plans the administrator's withdrawal of those drafts that have not ended. */
+export function planDraftWithdrawal(records: Records, reason: string, signer: Signer): ChangePlan {
+  const request = { change: { kind: 'cancel' }, reason: checkedReason(reason), expiresAt: 0 } as const
+  const requests = records.filter((record) => !isVoid(record)).map((record) => ({ record, request }))
+  for (const { record } of requests) requireWithdrawable(record, signer)
+  return changePlan(requests, 'draft-withdrawal')
+}
+
+/** Signs a plan, and returns how the registrars' requests then stand. */
+export async function signChange<A extends WholeAct>(
+  { act, requests }: Approved<ChangePlan<A>>,
+  session: Session,
+): Promise<readonly ChangeStatus<A>[]> {
+  if (act !== 'draft-withdrawal') return signRequests(session, requests, act === 'retraction')
+  const records = requests.map(({ record }) => record)
+  await withdrawDrafts(session, records, requests[0]!.request.reason)
+  return []
+}
+
+/** Returns how the requests of a plan stand if nothing is left to sign or to retract; otherwise undefined. */
+export function settledOutcomes({ act, requests, fulfilled }: AnyPlan): readonly AnyStatus[] | undefined {
+  if (requests.length === 0) return fulfilled.map((one) => outcomeOf(one))
+  const outcomes = requests.map((one) => outcomeOf(one))
+  return act === 'retraction' && outcomes.every(({ state }) => state === 'made') ? outcomes : undefined
+}
+
+/** Whether the act of a plan is made in all the elections that were named. */
+export function isMade({ leftOut }: AnyPlan, outcomes: readonly AnyStatus[]): boolean {
+  return leftOut.length === 0 && outcomes.every(({ state }) => state === 'made')
+}
+
+/** Fails if a signature or retraction came too late in some election. */
+export function requireInTime({ act }: AnyPlan, outcomes: readonly AnyStatus[]): void {
+  const late = outcomes.find(({ state }) => state === (act === 'retraction' ? 'made' : 'lapsed'))
+  if (late === undefined) return
+  const name = electionName(late.record)
+  if (act === 'retraction')
+    throw new OfficeError('change-made', `it is too late: the change is made in ${name}`)
+  throw new OfficeError('change-invalid', `your signature came too late for ${name}; see psephos change list`)
+}
+
+export function lapseLine(asked: AnyRequested): string {
+  const fault = obstacleTo(asked.record, asked.request.change, Date.now()) ?? 'no signature under it holds'
+  return `Request ${idOf(asked)} has changed nothing: ${fault}.`
+}

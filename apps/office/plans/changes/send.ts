@@ -1,0 +1,177 @@
+/**
+ * Signs and sends the acts of several registrars. From protocol version 5 on, one transaction `request` names
+ * all elections of an act. An election of an older version gets a transaction of its own, of an older kind.
+ *
+ * A call can be repeated after an interruption, because it sends only the signatures that are missing.
+ */
+import { groupBy, toHex } from '../../../../core/base/index.ts'
+import {
+  type Act,
+  applies,
+  type ElectionRecord,
+  hasEnded,
+  isPlanChange,
+  isSameAct,
+  isSorted,
+  isSpent,
+  isStandIn,
+  MAX_REQUEST_MS,
+  madeChanges,
+  type Request,
+  type Strike,
+  seatOf,
+  signTransaction,
+  statusOf,
+  supportersOf,
+  type Transaction,
+} from '../../../../core/ledger/index.ts'
+import { isFailure, OfficeError } from '../../error.ts'
+import { PROMPT_REQUEST_MS } from '../../limits.ts'
+import type { Session } from '../../offices.ts'
+import {
+  type AnyRequested,
+  agreementOn,
+  type ChangeStatus,
+  isChange,
+  obstacleTo,
+  outcomeOf,
+  pendingOf,
+  type RequestedChange,
+  retractorsOf,
+} from '../../reading/chain/standing.ts'
+import { send } from '../../transact.ts'
+import { refused } from './requests.ts'
+
+type Author = Pick<Session, 'trust' | 'key'>
+
+/** How far this machine's clock may be ahead of the last block. A request of three days then still fits. */
+const CLOCK_AHEAD_MS = 12 * 3_600_000
+
+/** Returns the present time, given that of the last block. A network that rests has no recent block. */
+export function timeAfter(blockTime: number): number {
+  return Math.min(Math.max(blockTime, Date.now()), blockTime + CLOCK_AHEAD_MS)
+}
+
+function signedRequest({ trust, key }: Author, request: Request, isRetraction: boolean): Transaction {
+  const body = { kind: 'request', registrar: key.publicKey, request, isRetraction } as const
+  return signTransaction(trust.networkId, body, key.privateKey)
+}
+
+/**
+ * Signs an act that takes effect without waiting in the record: a strike, or the retraction from a roll.
+ * `time` is that of a recent block.
+ */
+export function signedAtOnce(
+  author: Author,
+  { record, time }: { readonly record: ElectionRecord; readonly time: number },
+  act: Strike | Extract<Act, { kind: 'roll' }>,
+  isRetraction: boolean,
+): Transaction {
+  const { trust, key } = author
+  const { uuid } = record.draft
+  if (act.kind === 'roll' || applies('requests', record)) {
+    // A network that rests has no recent block, and this machine's clock may be wrong.
+    const expiresAt = Math.min(Math.max(time, Date.now()) + PROMPT_REQUEST_MS, time + MAX_REQUEST_MS)
+    return signedRequest(author, { parts: [{ uuid, act }], reason: '', expiresAt }, isRetraction)
+  }
+  const common = { uuid, registrar: key.publicKey }
+  const body =
+    act.kind === 'strike'
+      ? ({ kind: 'rollStrike', ...common, credentials: act.voters } as const)
+      : ({ kind: 'ticketStrike', ...common, tickets: act.voters } as const)
+  return signTransaction(trust.networkId, body, key.privateKey)
+}
+
+/**
+ * Signs requests, or takes the signatures back. Waits until that is final, or each request is made or has become
+ * impossible. `signings` must have all parts of each request.
+ */
+export async function signRequests<A extends AnyRequested['request']['change']>(
+  session: Session,
+  signings: readonly RequestedChange<A>[],
+  isRetraction = false,
+): Promise<readonly ChangeStatus<A>[]> {
+  for (const signing of signings)
+    if (!isRetraction && retractorsOf(signing).includes(seatOf(signing.record, session.key.publicKey)))
+      throw refused(signing.record, 'you have retracted from this request; ask for the change again')
+  // In protocol version 4, the end of another election can end a hold. The count would then overtake the request.
+  const isHeld = ({ record }: AnyRequested): boolean => statusOf(record) === 'on-hold'
+  const outcomes = new Map<AnyRequested, ChangeStatus<A>>()
+  for (const group of [signings.filter(isHeld), signings.filter((one) => !isHeld(one))]) {
+    const open = group.filter((one) => !isDone(one, session, isRetraction))
+    const transactions = transactionsFor(session, group, open, isRetraction)
+    const size = outcomes.size + transactions.length
+    if (transactions.length > 0) await send(session, transactions).catch((error) => partly(error, size))
+    // Only an election in which the signer has a seat shows that the signature is final.
+    for (const one of [...open, ...group.filter((other) => !open.includes(other))])
+      outcomes.set(one, await settled(session, one, isRetraction))
+  }
+  return signings.map((one) => outcomes.get(one)!)
+}
+
+/** Returns the transactions for those requests of `all` that have a part in `open`. */
+function transactionsFor(
+  author: Author,
+  all: readonly AnyRequested[],
+  open: readonly AnyRequested[],
+  isRetraction: boolean,
+): readonly Transaction[] {
+  const { trust, key } = author
+  const requests = groupBy(all, ({ record, whole }) => (whole ? toHex(whole.id) : record.draft.uuid))
+  return [...requests.values()]
+    .filter((parts) => parts.some((one) => open.includes(one)))
+    .map((parts) => {
+      const first = parts[0]!
+      if (first.whole !== undefined || applies('requests', first.record) || !isChange(first))
+        return signedRequest(author, joined(parts), isRetraction)
+      const body = { uuid: first.record.draft.uuid, registrar: key.publicKey, request: first.request }
+      return signTransaction(trust.networkId, { kind: 'change', ...body, isRetraction }, key.privateKey)
+    })
+}
+
+function joined(parts: readonly AnyRequested[]): Request {
+  const { reason, expiresAt } = parts[0]!.request
+  const named = parts.map(({ record, request }) => ({ uuid: record.draft.uuid, act: request.change }))
+  return { parts: named.sort((one, other) => (one.uuid < other.uuid ? -1 : 1)), reason, expiresAt }
+}
+
+/** Whether the registrar has nothing to send for this election. */
+function isDone(signing: AnyRequested, { key }: Author, isRetraction: boolean): boolean {
+  const { record, whole, request, vacant = [] } = signing
+  if (isStandIn(record, request.change, vacant, key.publicKey)) return agreementOn(signing) !== undefined
+  const seat = seatOf(record, key.publicKey)
+  if (seat < 0 || agreementOn(signing) !== undefined || (whole && isSpent(record, whole.id))) return true
+  const pending = pendingOf(signing)
+  if (pending === undefined) return isRetraction
+  return isRetraction ? !supportersOf(pending).includes(seat) : pending.signers.includes(seat)
+}
+
+async function settled<A extends AnyRequested['request']['change']>(
+  session: Session,
+  signing: RequestedChange<A>,
+  isRetraction: boolean,
+): Promise<ChangeStatus<A>> {
+  const { record: before, request } = signing
+  const act = request.change
+  // The count can begin, or another request can make the same change, before the signature is in a block.
+  const isOvertaken = (record: ElectionRecord): boolean => {
+    if (signing.whole !== undefined)
+      return !isRetraction && obstacleTo(record, act, timeAfter(session.genesis.time)) !== undefined
+    const since = madeChanges(record).slice(madeChanges(before).length)
+    const isMade = isPlanChange(act) && since.some((one) => isSameAct(one.request.change, act))
+    return isSorted(record) || hasEnded(record) || (!isRetraction && isMade)
+  }
+  const { record, time } = await session.client.waitFor(
+    before.draft.uuid,
+    (now) => isDone({ ...signing, record: now }, session, isRetraction) || isOvertaken(now),
+    session.timeoutS * 1000,
+  )
+  return outcomeOf({ ...signing, record }, time)
+}
+
+/** Rethrows the refusal of one of several transactions, and adds that the others may have been accepted. */
+export function partly(error: unknown, transactions: number): never {
+  if (transactions === 1 || !isFailure(error)) throw error
+  const advice = 'Other elections may have accepted your signature; psephos change list shows which'
+  throw new OfficeError(error.code, `${error.message}. ${advice}`, error)
+}

@@ -1,0 +1,32 @@
+/**
+ * Decides whether registrars may void a result. The ledger asks only for an uncertain ballot, because it
+ * knows no verdicts. Registrars have seen the figures by then, so plans also ask for a withheld verdict.
+ */
+import { addFigures, haveSameQuestions, recordFigures } from '../../../../client/index.ts'
+import { decide } from '../../../../client/verdict/index.ts'
+import { canBeVoided, type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
+import { refused } from './requests.ts'
+
+/** Returns the elections whose verdict depends on uncertain ballots. Give all electorates of a poll. */
+export function voidableAmong(records: readonly ElectionRecord[]): readonly ElectionRecord[] {
+  const isPoll = records.some(({ ending }) => ending?.electorates !== undefined)
+  return (isPoll ? [records] : records.map((record) => [record]))
+    .filter((contest) => contest.every((record) => canBeVoided(record) || isVoid(record)))
+    .filter((contest) => contest.some(canBeVoided) && haveSameQuestions(contest) && isUncertain(contest))
+    .flatMap((contest) => contest.filter(canBeVoided))
+}
+
+function isUncertain(contest: readonly ElectionRecord[]): boolean {
+  const figures = contest.map(recordFigures)
+  const { questions } = decide(figures.length === 1 ? figures[0]! : addFigures(figures)!)
+  return questions.some(({ verdict }) => verdict.status === 'withheld' && verdict.gap === 'uncertain')
+}
+
+/** Fails if cancelling `cancelled` would void a verdict that stands. `all` has their whole poll. */
+export function requireVoidable(cancelled: readonly ElectionRecord[], all: readonly ElectionRecord[]): void {
+  const counted = cancelled.filter(canBeVoided)
+  const voidable = counted.length > 0 ? voidableAmong(all) : []
+  const standing = counted.find((record) => !voidable.includes(record))
+  if (standing !== undefined)
+    throw refused(standing, 'the ballots are counted, and no verdict is withheld for uncertain ballots')
+}

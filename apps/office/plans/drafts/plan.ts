@@ -1,0 +1,277 @@
+/** Turns a draft file into the elections to publish. Commands and the desk show and sign the same plan. */
+
+import * as z from 'zod'
+import { type Custody, custodyOf } from '../../../../client/index.ts'
+import { equalBytes, ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
+import { isUuid } from '../../../../core/election/index.ts'
+import { exchangeIn, exchangeUuid } from '../../../../core/election/internal.ts'
+import {
+  type AccompaniedDraft,
+  applies,
+  type ElectionDraft,
+  type ElectionRecord,
+  provisionsOf,
+  registrarsOf,
+} from '../../../../core/ledger/index.ts'
+import { runtimeProblems } from '../../../../node/runtime.ts'
+import { isMidnight, isUtc, machineTimeZone } from '../../local-time.ts'
+import { nameOf } from '../../names.ts'
+import type { Plan } from '../../plan.ts'
+import { type Problem, problemLine } from '../../problem.ts'
+import { changesMaker, correctionFault } from '../../reading/drafts/copy.ts'
+import { type DraftSurroundings, readDraft, timeZoneOf } from '../../reading/drafts/draft-file.ts'
+import { checkEligible, checkQuorumUnit } from '../../reading/drafts/eligible.ts'
+import { exchangeDrafts, exchangeProblems, uuidOfContents } from '../../reading/drafts/exchange-drafts.ts'
+import {
+  type DividedFile,
+  type ExchangeFields,
+  withoutExchange,
+} from '../../reading/drafts/exchange-field.ts'
+import { type ExchangePlan, type PlanRefusal, planExchanges } from '../../reading/drafts/exchange-plan.ts'
+import { labelProblems, labelsOf } from '../../reading/drafts/labels.ts'
+import {
+  isPapersFile,
+  type Origin,
+  type PlannedPapers,
+  planPapers,
+} from '../../reading/drafts/papers-file.ts'
+import { identifiedDrafts, isPollFile, readPollDraft } from '../../reading/drafts/poll-file.ts'
+import { checkSpares } from '../../reading/drafts/provisions.ts'
+import { isSoonForReturnKey } from '../../reading/drafts/return-codes.ts'
+import { DESCRIBED } from '../../reading/drafts/translations.ts'
+import { risksText } from '../../risks.ts'
+import { custodyProblems } from './custody.ts'
+import { rulesIn } from './preview.ts'
+
+interface Elections {
+  /** One election, the electorates of a poll, several ballot papers, or the roster of a meeting. */
+  readonly drafts: readonly AccompaniedDraft[]
+  /** The parsed draft file. */
+  readonly json?: unknown
+  readonly poll?: { readonly id: string; readonly names: readonly string[] }
+  readonly papers?: PlannedPapers
+  /** The times and sizes of each draft's exchanges, if the file asks for any. */
+  readonly schedules?: readonly ExchangePlan[]
+}
+
+interface Publication extends Pick<Elections, 'drafts'> {
+  /** The exchanges of each draft; empty if there are none. */
+  readonly exchanges: readonly (readonly ElectionDraft[])[]
+}
+
+export interface PublicationPlan extends Plan<Publication>, Omit<Elections, 'drafts'> {
+  /** Who can decrypt the ballots of each draft. */
+  readonly custodies: readonly Custody[]
+  /** The election that a copy corrects. */
+  readonly original?: ElectionRecord
+}
+
+export interface PlanContext extends DraftSurroundings, Origin {
+  readonly version: number
+  readonly offices: Parameters<typeof custodyOf>[1]
+  /** The weights on the list of voters, if there is one. */
+  readonly listed?: readonly bigint[] | undefined
+  readonly findRecord: (uuid: string) => Promise<ElectionRecord | undefined>
+}
+
+type Planned<T = Elections> = Result<T, Refusal & Pick<PlanRefusal, 'obstacle'>>
+
+/** Stands in for the uuid of an election with exchanges, until that is derived from its contents. */
+const UNNAMED = '11111111111111'
+
+const CORRECTS = z.looseObject({ corrects: z.string().refine(isUuid) })
+
+/** Checks a draft file and computes all uuids. Sends nothing. */
+export async function planPublication(
+  json: unknown,
+  context: PlanContext,
+): Promise<Planned<PublicationPlan>> {
+  const { corrects } = CORRECTS.safeParse(json).data ?? {}
+  const original = corrects === undefined ? undefined : await context.findRecord(corrects)
+  const read = await readElections(json, { ...context, vacantSeats: vacantSeatsOf(original, context) })
+  if (!read.ok) return read
+  const plan = publicationOf(read.value, context)
+  const draft = plan.content.drafts[0]!
+  if (corrects === undefined) return ok(plan)
+  if (original === undefined)
+    return refuse('unknown-election', `"corrects": there is no election ${corrects}`)
+  const fault = correctionFault(original, draft, context)
+  if (fault) return refuse('draft-invalid', `"corrects": election ${corrects} ${fault}`)
+  return ok({ ...plan, original, problems: [...plan.problems, ...makerProblems(original, draft, context)] })
+}
+
+function makerProblems(
+  original: ElectionRecord,
+  draft: AccompaniedDraft,
+  { offices }: PlanContext,
+): readonly Problem[] {
+  if (!changesMaker(original, { ...draft, draft })) return []
+  const holder = nameOf(offices, 'registrar', original.roll!.registrar)
+  const maker = nameOf(offices, 'registrar', draft.registrars[0]!)
+  return [{ code: 'other-maker', field: ['maker'], message: (t) => t.maker.changed({ holder, maker }) }]
+}
+
+/** Returns the removed registrars of a copy's original. Before protocol version 5, no draft can name one. */
+function vacantSeatsOf(
+  original: ElectionRecord | undefined,
+  { genesis, version }: PlanContext,
+): readonly Uint8Array[] {
+  if (original === undefined || !applies('successors', version)) return []
+  return registrarsOf(original).filter(
+    (key) => !genesis.registrars.some(({ publicKey }) => equalBytes(publicKey, key)),
+  )
+}
+
+/** Returns the plan that publishes checked drafts. */
+export function publicationOf({ drafts, ...more }: Elections, context: PlanContext): PublicationPlan {
+  const { administrator, offices } = context
+  const { json, poll, papers, schedules = [] } = more
+  const names = poll?.names ?? papers?.series.papers
+  const translations = DESCRIBED.safeParse(json).data?.translations
+  const timeZone = timeZoneOf(json) ?? machineTimeZone()
+  const custodies = drafts.map((draft) => custodyOf({ record: { ...draft, draft, administrator } }, offices))
+  const ofEach = custodies.map((custody, i) => [
+    ...custodyProblems(custody),
+    ...(schedules[i] ? exchangeProblems(schedules[i], timeZone) : []),
+    ...labelProblems(labelsOf(drafts[i]!.questions), translations),
+  ])
+  const named = (problem: Problem, name: string): Problem => ({
+    ...problem,
+    message: (t) => `${name}: ${problem.message(t)}`,
+  })
+  return {
+    ...more,
+    act: 'publish',
+    office: 'administrator',
+    elections: drafts.map(({ uuid }) => uuid),
+    content: { drafts, exchanges: schedules.map((one, i) => exchangeDrafts(drafts[i]!, one)) },
+    problems: [
+      ...byElectorate(names, ofEach, problemLine, named),
+      ...labelProblems([{ kind: poll ? 'electorates' : 'papers', texts: names ?? [] }], translations),
+      ...commonProblems(drafts[0]!, timeZone, context),
+    ],
+    warnings: zoneWarnings(timeZone, context.now),
+    custodies,
+  }
+}
+
+function zoneWarnings(timeZone: string, now: number): readonly Problem[] {
+  const old = !isUtc(timeZone) && runtimeProblems(now).find(({ code }) => code === 'old-time-zones')
+  return old ? [{ code: old.code, message: (t) => t.publish.oldTimeZones, advice: old.advice }] : []
+}
+
+/** Joins the items of all electorates. An item that all share appears once; the others get their electorate's name. */
+export function byElectorate<T>(
+  names: readonly string[] | undefined,
+  all: readonly (readonly T[])[],
+  keyOf: (item: T) => string,
+  named: (item: T, name: string) => T,
+): readonly T[] {
+  const keys = all.map((items) => items.map(keyOf))
+  const isCommon = (item: T): boolean => keys.every((own) => own.includes(keyOf(item)))
+  const own = names?.flatMap((name, i) =>
+    (all[i] ?? []).flatMap((item) => (isCommon(item) ? [] : named(item, name))),
+  )
+  return [...(all[0] ?? []).filter(isCommon), ...(own ?? [])]
+}
+
+function commonProblems(
+  draft: AccompaniedDraft,
+  timeZone: string,
+  { now, version }: PlanContext,
+): readonly Problem[] {
+  const problems: Problem[] = []
+  const risks = risksText(version)
+  if (risks !== undefined)
+    problems.push({ code: 'old-protocol', message: (t) => t.publish.oldProtocol, advice: risks })
+  if (isMidnight(draft.closesAt, timeZone))
+    problems.push({ code: 'midnight', field: ['closesAt'], message: (t) => t.publish.midnight })
+  if (provisionsOf({ ...draft, draft }).returnCodes && isSoonForReturnKey(now, draft.opensAt))
+    problems.push({
+      code: 'return-key-late',
+      field: ['opensAt'],
+      message: (t) => t.publish.returnKey,
+      advice: 'the printer must run psephos roll return-key before the opening, or the election is abandoned',
+    })
+  return problems
+}
+
+async function readElections(json: unknown, context: PlanContext): Promise<Planned> {
+  if (isPapersFile(json)) {
+    const papers = planPapers(json, context, context)
+    return papers.ok ? ok({ json, drafts: papers.value.drafts, papers: papers.value }) : papers
+  }
+  const file = withoutExchange(json)
+  if (!file.ok) return file
+  const { exchange, ofElectorates: fields = exchange ? [exchange] : [] } = file.value
+  const read = (isPollFile(json) ? readPoll : readSingle)(file.value, context)
+  if (!read.ok) return read
+  const first = read.value.drafts[0]!
+  const { weightScale = 1 } = rulesIn(first) ?? {}
+  const factor = BigInt(weightScale) / (context.listedScale ?? 1n)
+  const listed = context.listed?.map((weight) => weight * factor)
+  const checks = [
+    checkSpares(first, fields.length > 0),
+    checkEligible(rulesIn(first), fields, listed),
+    // The list of a poll can be that of one electorate.
+    checkQuorumUnit(rulesIn(first), read.value.poll ? undefined : listed),
+  ]
+  const plan = { json, ...read.value }
+  return (
+    checks.find((check) => !check.ok) ??
+    (exchange ? addExchanges(plan, fields, { ...context, listed, weightScale }) : ok(plan))
+  )
+}
+
+function readSingle({ draft, exchange }: DividedFile, context: PlanContext): Planned {
+  const read = readDraft(draft, exchange ? { ...context, newUuid: () => UNNAMED } : context)
+  if (!read.ok) return read
+  if (!exchange || read.value.uuid !== UNNAMED) return ok({ drafts: [read.value] })
+  return ok({ drafts: [{ ...read.value, uuid: uuidOfContents(read.value, exchange, context) }] })
+}
+
+function readPoll({ draft, exchange }: DividedFile, context: PlanContext): Planned {
+  if (exchange && context.listed)
+    return refuse(
+      'usage',
+      '--voters: each electorate has a list of its own, so the exchanges cannot follow ' +
+        'from one list; say in the draft how many voters each electorate has, such as { name: ' +
+        'Athens, exchange: { voters: 240 } }',
+    )
+  const read = readPollDraft(draft, context)
+  if (!read.ok) return read
+  const poll = identifiedDrafts(read.value, context)
+  if (!poll.ok) return poll
+  return ok({ drafts: poll.value.drafts, poll: { id: poll.value.id, names: read.value.names.electorates } })
+}
+
+/** Plans the exchanges. If an interrupted run has published some, the others get their times and groups. */
+async function addExchanges(
+  plan: Elections,
+  fields: readonly ExchangeFields[],
+  context: PlanContext & { readonly weightScale: number },
+): Promise<Planned> {
+  const { version, genesis, administrator, findRecord } = context
+  if (!applies('allQuestions', version))
+    return refuse(
+      'wrong-version',
+      `this network has protocol version ${version}, and an exchange needs version 2; its validators ` +
+        'decide on that (psephos governance --help). Without "exchange", registrars can see who voted',
+    )
+  const findExchange = async (number: number): Promise<ElectionDraft | undefined> => {
+    const record = await findRecord(exchangeUuid(plan.drafts[0]!.uuid, number))
+    return record && equalBytes(record.administrator, administrator) ? record.draft : undefined
+  }
+  const drafted = await findExchange(0)
+  // A run that began before an upgrade goes on with its groups.
+  const isLarge = drafted ? exchangeIn(drafted.questions)?.isLarge === true : applies('largeCounts', version)
+  const elections = plan.drafts.map((election, i) => ({ election, exchange: fields[i]! }))
+  const settings = { ...context, parameters: genesis.parameters, timeZone: timeZoneOf(plan.json), isLarge }
+  let plans = planExchanges(elections, { ...settings, drafted })
+  if (plans.ok && drafted) {
+    const reserve = await findExchange(plans.value[0]!.sizes.reduce((sum, { groups }) => sum + groups, 0))
+    if (reserve && exchangeIn(reserve.questions)?.isReserve)
+      plans = planExchanges(elections, { ...settings, drafted, draftedReserve: reserve })
+  }
+  return plans.ok ? ok({ ...plan, schedules: plans.value }) : plans
+}

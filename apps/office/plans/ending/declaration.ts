@@ -1,0 +1,203 @@
+/** Plans the declaration of a result, with the lots for its ties. `signChange` signs the plan. */
+import { addFigures, type Figures, recordFigures } from '../../../../client/index.ts'
+import {
+  type Decision,
+  decide,
+  type OpenTie,
+  openTies,
+  uncertainLines,
+  withLot,
+} from '../../../../client/verdict/index.ts'
+import { optionWords, shell } from '../../../../core/base/index.ts'
+import {
+  applies,
+  type DeclarationAct,
+  type ElectionRecord,
+  isRoster,
+  isVoid,
+  type Lot,
+  pollIdIn,
+  resultFigures,
+  statusOf,
+} from '../../../../core/ledger/index.ts'
+import { ENGLISH_VERDICTS } from '../../english.ts'
+import { OfficeError, usageError } from '../../error.ts'
+import type { Problem } from '../../problem.ts'
+import { requireSameQuestions } from '../../reading/chain/other-questions.ts'
+import { obstacleTo, waitingActs } from '../../reading/chain/standing.ts'
+import { oneLine } from '../../text.ts'
+import { type ChangePlan, changePlan } from '../changes/plan.ts'
+import { electionName, planRequests, refused, type Signer } from '../changes/requests.ts'
+import type { Family } from '../changes/scope.ts'
+
+/** The elections that have one verdict: the electorates of a poll, or else a single election. */
+export interface Contest {
+  /** The uuid of the first of them. It names the contest. */
+  readonly election: string
+  readonly records: readonly ElectionRecord[]
+  readonly lots: readonly Lot[]
+  /** What the votes and `lots` decide. */
+  readonly decision: Decision
+  /** The ties that `lots` leave open. */
+  readonly ties: readonly OpenTie[]
+  /** Whether uncertain ballots could change a verdict, so that it needs their acceptance. */
+  readonly isUncertain: boolean
+}
+
+/** The drawn lots of each contest, by its `election`. `withLot` adds one. */
+export type DrawnLots = Readonly<Record<string, readonly Lot[]>>
+
+export interface Declaring {
+  readonly lots?: DrawnLots
+  /** Whether the ties without a lot are to stay open for ever. */
+  readonly leavesTies?: boolean
+  /** Whether verdicts are to stand although uncertain ballots could change them. It needs a reason. */
+  readonly acceptsDifference?: boolean
+  /** A public remark. Default: that of a waiting request, or else none. */
+  readonly reason?: string | undefined
+  readonly now?: number
+}
+
+export interface DeclarationPlan extends ChangePlan<DeclarationAct> {
+  /** The results that the plan declares. */
+  readonly contests: readonly Contest[]
+}
+
+/**
+ * Returns the contests whose results are provisional, as if the uncertain ballots of the elections `accepted`
+ * were accepted. Fails if a lot fits no tie, or a poll has no sum.
+ */
+export function contestsOf(
+  { all, isPoll }: Family,
+  drawn: DrawnLots = {},
+  accepted: readonly ElectionRecord[] = [],
+): readonly Contest[] {
+  if (isPoll) requireSameQuestions(all)
+  const provisional = all.filter((record) => statusOf(record) === 'tallied')
+  const groups = isPoll && provisional.length > 0 ? [provisional] : provisional.map((record) => [record])
+  return groups.map((records) => {
+    const election = records[0]!.draft.uuid
+    const own = isPoll ? addFigures(all.map(recordFigures))! : recordFigures(records[0]!)
+    const figures: Figures = records.some((one) => accepted.includes(one))
+      ? { ...own, isAccepted: true }
+      : own
+    const lots = drawn[election] ?? []
+    const unfit = lots.find((lot) => !fitsTies(figures, lot))
+    if (unfit !== undefined)
+      throw new OfficeError(
+        'lot-unfit',
+        `${electionName(records[0]!)}: the lot for question ${unfit.question + 1} must order exactly the tied answers`,
+      )
+    const decided = decide({ ...figures, lots })
+    const isUncertain = decided.questions.some((one) => one.isUncertain)
+    // A declaration accepts no ballots that cannot change a verdict.
+    const harmless = !isUncertain && decided.uncertain
+    const decision = harmless ? { ...decided, uncertain: { ...harmless, isAccepted: false } } : decided
+    return { election, records, lots, decision, ties: openTies(decision), isUncertain }
+  })
+}
+
+/** Whether a lot orders all answers of a tie and no others. In a budget, it may go on with the next ties. */
+function fitsTies(figures: Figures, { question, order }: Lot): boolean {
+  let used: readonly Lot[] = []
+  for (const _ of order) {
+    const tie = openTies(decide({ ...figures, lots: used })).find((one) => one.question === question)
+    if (!tie?.answers.every((answer) => order.includes(answer))) break
+    used = withLot(used, { question, order: order.filter((answer) => tie.answers.includes(answer)) })
+  }
+  return used[0]?.order.length === order.length
+}
+
+/**
+ * Plans to declare all provisional results of a family, or of some of its ballot papers or motions. A poll is
+ * declared only as a whole. The plan has no requests if all results are declared already.
+ */
+export function planDeclaration(
+  family: Family,
+  signer: Signer,
+  { lots, leavesTies = false, acceptsDifference = false, reason, now = Date.now() }: Declaring = {},
+): DeclarationPlan {
+  const { all, isPoll } = family
+  const members = all.filter((record) => all.length === 1 || !(isRoster(record) || isVoid(record)))
+  const open = members.filter((record) => statusOf(record) !== 'declared')
+  const leftOut = open.flatMap((record) => {
+    const why = obstacleTo(record, declarationOf(record, []), now)
+    return why === undefined ? [] : [{ record, why }]
+  })
+  const [first] = leftOut
+  if (members.length === 0) throw refused(all[0]!, 'there is no result to declare')
+  if (first !== undefined && (isPoll || leftOut.length === open.length))
+    throw refused(first.record, first.why)
+  const ready = all.filter((record) => !leftOut.some((one) => one.record === record))
+  const contests = contestsOf({ all: ready, isPoll }, lots, ready)
+  const uncertain = contests.find(({ isUncertain }) => isUncertain)
+  if (uncertain !== undefined && !acceptsDifference) throw differenceOpen(uncertain, isPoll)
+  const tied = contests.find(({ ties }) => ties.length > 0)
+  if (tied !== undefined && !leavesTies) throw tieOpen(tied)
+  const wishes = contests.flatMap(({ records, lots: own, isUncertain }) =>
+    records.map((record) => ({ record, change: declarationOf(record, own, isUncertain) })),
+  )
+  const requests = planRequests(wishes, reason, signer, now)
+  if (uncertain !== undefined && requests.some(({ request }) => request.reason === ''))
+    throw usageError('accepting the difference needs a public reason; give a --reason')
+  return { ...changePlan(requests), leftOut, contests, problems: declarationProblems(contests, now) }
+}
+
+function declarationOf(record: ElectionRecord, lots: readonly Lot[], accepts = false): DeclarationAct {
+  const acceptsDifference = accepts && applies('reconciliation', record)
+  return {
+    kind: 'declare',
+    figures: resultFigures(record),
+    lots,
+    ...(acceptsDifference && { acceptsDifference }),
+  }
+}
+
+/** Whether the registrars can void a contest instead of accepting its difference. */
+export function isVoidable({ records, isUncertain }: Contest): boolean {
+  return isUncertain && records.every((record) => applies('reconciliation', record))
+}
+
+function differenceOpen(contest: Contest, isPoll: boolean): OfficeError {
+  const { election, records, decision } = contest
+  const id = (isPoll && pollIdIn(election)) || election
+  const voiding = shell`psephos change cancel ${id} --reason TEXT --key REGISTRAR.key --home DIR`
+  return new OfficeError(
+    'difference-open',
+    `${isPoll ? `poll ${id}` : electionName(records[0]!)}: uncertain ballots could change the verdict. ` +
+      `${uncertainLines(decision, ENGLISH_VERDICTS).join(' ')} Correct any wrong paper totals. ` +
+      'To declare the result as it was counted, add --accept-difference and a public --reason' +
+      (isVoidable(contest) ? `. To void it and vote again: ${voiding}` : ''),
+  )
+}
+
+function tieOpen({ records, ties: [tie] }: Contest): OfficeError {
+  const lot = shell`"${optionWords('--lot', tie!.names)}"`
+  return new OfficeError(
+    'tie-open',
+    `${electionName(records[0]!)}: question ${tie!.question + 1} has a tie. To declare it as it is, add ` +
+      `--leave-tie. Otherwise draw a lot, and give the names in the order in which they win, such as ${lot}`,
+  )
+}
+
+/** Lists what a declaration would fix for ever, although it is unfinished. */
+export function declarationProblems(contests: readonly Contest[], now: number): readonly Problem[] {
+  return contests.flatMap(({ election, records, decision, ties, isUncertain }) => {
+    const name = oneLine(records[0]!.draft.name)
+    const facts = {
+      withheld: decision.questions.some(({ verdict }) => verdict.status === 'withheld'),
+      difference: isUncertain && decision.uncertain?.isAccepted,
+      tie: ties.length > 0,
+      totals: waitingActs(records, now).some(({ request }) => request.change.kind === 'totals'),
+    }
+    return (['withheld', 'difference', 'tie', 'totals'] as const)
+      .filter((fact) => facts[fact])
+      .map(
+        (fact): Problem => ({
+          code: `declares-${fact}`,
+          field: [election],
+          message: (t) => t.ending[fact]({ name }),
+        }),
+      )
+  })
+}

@@ -1,0 +1,60 @@
+/** Reads a lot that a registrar gives as names, in the order in which they win. */
+
+import { type OpenTie, withLot } from '../../../../client/verdict/index.ts'
+import { optionWords, shell } from '../../../../core/base/index.ts'
+import { OfficeError } from '../../error.ts'
+import { nameKey } from '../../reading/voters/names.ts'
+import type { Family } from '../changes/scope.ts'
+import { contestsOf, type DrawnLots } from './declaration.ts'
+
+/** Reads the names of `--lot`. They order one tie after the other. */
+export function lotsFrom(family: Family, names: readonly string[], lots: DrawnLots = {}): DrawnLots {
+  if (names.length === 0) return lots
+  const contests = contestsOf(family, lots, family.all)
+  // A repeated command finds the result declared.
+  if (contests.length === 0) return lots
+  for (const { election, ties } of contests)
+    for (const tie of ties) {
+      const order = orderIn(tie, names)
+      if (order === undefined) continue
+      const own = withLot(lots[election] ?? [], { question: tie.question, order })
+      return lotsFrom(family, names.slice(order.length), { ...lots, [election]: own })
+    }
+  const open = contests.flatMap(({ ties }) => ties.map((tie) => lotOption(tie.names)))
+  throw new OfficeError(
+    'lot-unfit',
+    'the names of --lot fit no tie. ' +
+      (open.length === 0
+        ? 'No tie is open; leave these names out'
+        : `Give all names of a tie: ${open.join(' or ')}`),
+  )
+}
+
+/** Returns the tied answers in the order of the first names; undefined if these are not exactly their names. */
+function orderIn({ answers, names: tied }: OpenTie, names: readonly string[]): readonly number[] | undefined {
+  const places = names.slice(0, tied.length).map((name) => {
+    const exact = tied.indexOf(name)
+    return exact >= 0 ? exact : tied.map(nameKey).indexOf(nameKey(name))
+  })
+  const isWhole = new Set(places).size === tied.length && !places.includes(-1)
+  return isWhole ? places.map((place) => answers[place]!) : undefined
+}
+
+/** Fails if a command that comes after the declaration names another lot than the declared one. */
+export function requireDeclaredLot({ all, isPoll }: Family, names: readonly string[]): void {
+  const drawn = (isPoll ? all.slice(0, 1) : all).flatMap(({ draft, ending }) =>
+    (ending?.declaration?.lots ?? []).flatMap(({ question, order }) =>
+      order.map((answer) => [draft.questions[question]!.answers[answer]!].flat()[0]!),
+    ),
+  )
+  if (drawn.map(nameKey).join('\n') === names.map(nameKey).join('\n')) return
+  const how = drawn.length === 0 ? 'without a lot' : `with ${lotOption(drawn)}`
+  throw new OfficeError(
+    'lot-unfit',
+    `the result is declared already, and can never change. It is declared ${how}`,
+  )
+}
+
+function lotOption(names: readonly string[]): string {
+  return shell`"${optionWords('--lot', names)}"`
+}

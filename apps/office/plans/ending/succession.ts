@@ -1,0 +1,166 @@
+/** Finds the seats whose keys the validators have removed, and plans a successor. `signChange` signs the plan. */
+import { equalBytes, groupBy, toHex } from '../../../../core/base/index.ts'
+import {
+  type Amended,
+  administratorOf,
+  applies,
+  decidedOffices,
+  type ElectionOffice,
+  type ElectionRecord,
+  faultOfAct,
+  faultOfStatus,
+  faultOfSuccessor,
+  hasLeft,
+  holdersOf,
+  isDraft,
+  isMotion,
+  isNamedMaker,
+  isStandIn,
+  isVoid,
+  type Party,
+  type SuccessionAct,
+  seatHolders,
+  vacantSeatsAt,
+} from '../../../../core/ledger/index.ts'
+import { OfficeError } from '../../error.ts'
+import { PROMPT_REQUEST_MS } from '../../limits.ts'
+import type { Connection } from '../../network.ts'
+import type { Problem } from '../../problem.ts'
+import { versionIn } from '../../risks.ts'
+import { type ChangePlan, changePlan } from '../changes/plan.ts'
+import { checkedReason, newRequest, planRequests, refused, type Signer } from '../changes/requests.ts'
+
+/** The validators' decisions, and the protocol version that is in force. */
+export interface Decisions extends Amended {
+  readonly version: number
+  /** The height of the next block. Default: one at which all decisions are in force. */
+  readonly height?: number
+}
+
+/** A seat whose holder has left its office, or will leave it. */
+export interface VacantSeat {
+  readonly office: ElectionOffice
+  readonly leaving: Uint8Array
+  /** The elections that have this seat and can still need it. */
+  readonly records: readonly ElectionRecord[]
+  /** The parties that can take the seat. Empty until the validators have admitted one. */
+  readonly successors: readonly Party[]
+  /** Those of `records` in which no registrar remains, so that their administrator signs. */
+  readonly orphans: readonly ElectionRecord[]
+}
+
+export type SuccessionPlan = ChangePlan<SuccessionAct>
+
+const NO_REGISTRAR =
+  'no registrar remains, so its administrator must seat one (psephos change successor --as-administrator)'
+
+const OFFICES: readonly ElectionOffice[] = ['registrar', 'administrator', 'trustee']
+
+export async function readDecisions({
+  client,
+  trust,
+}: Pick<Connection, 'client' | 'trust'>): Promise<Decisions> {
+  const read = await client.governance()
+  return {
+    genesis: trust.genesis,
+    inside: { amendments: read.amendments },
+    version: versionIn(read),
+    height: read.height + 1,
+  }
+}
+
+/** Fails unless the network's protocol version has successors. */
+export function requireSuccessors({ version }: Decisions): void {
+  if (applies('successors', version)) return
+  throw new OfficeError(
+    'wrong-version',
+    `successors need protocol version 5, but this network has version ${version}. ` +
+      'Ask its validators to upgrade (psephos governance --help)',
+  )
+}
+
+/** Lists the vacant seats of these elections. There are none before protocol version 5. */
+export function vacanciesOf(all: readonly ElectionRecord[], decisions: Decisions): readonly VacantSeat[] {
+  if (!applies('successors', decisions.version)) return []
+  const seats = all.filter(needsOfficers).flatMap((record) =>
+    OFFICES.flatMap((office) =>
+      seatHolders(record, office)
+        .filter((key) => hasLeft(decisions, office, key, Infinity))
+        .map((leaving) => ({ office, leaving, record })),
+    ),
+  )
+  return [...groupBy(seats, ({ office, leaving }) => office + toHex(leaving)).values()].map((own) => {
+    const { office, leaving } = own[0]!
+    const records = own.map(({ record }) => record)
+    const successors = holdersOf(decidedOffices(decisions), office).filter(({ publicKey: joining }) =>
+      records.every((record) => !faultOf(record, { kind: 'succeed', office, leaving, joining }, decisions)),
+    )
+    const orphans = records.filter((record) => office === 'registrar' && isOrphan(record, decisions))
+    return { office, leaving, records, successors, orphans }
+  })
+}
+
+/** Returns the seats without which a registrar's succession is made. */
+function vacantIn(record: ElectionRecord, decisions: Decisions): readonly number[] {
+  const { version, height = Infinity } = decisions
+  return applies('vacantSeats', version) ? vacantSeatsAt(decisions, record, height) : []
+}
+
+function isOrphan(record: ElectionRecord, decisions: Decisions): boolean {
+  return vacantIn(record, decisions).length === record.draft.registrars.length
+}
+
+/** Whether this administrator must sign for a seat. */
+export function awaitsAdministrator({ orphans }: VacantSeat, key: Uint8Array | undefined): boolean {
+  return key !== undefined && orphans.some((record) => equalBytes(administratorOf(record), key))
+}
+
+/** An election without a result needs its officers only for a copy. */
+function needsOfficers(record: ElectionRecord): boolean {
+  if (isVoid(record)) return !isMotion(record) && record.course?.successor === undefined
+  return faultOfStatus(record, 'succeed', 0) === undefined
+}
+
+function faultOf(record: ElectionRecord, act: SuccessionAct, decisions: Decisions): string | undefined {
+  return faultOfAct(record, act, 0) ?? faultOfSuccessor(decisions, record, act)
+}
+
+/**
+ * Plans to give a vacant seat to the key `joining`, in all these elections that have the seat. The
+ * administrator signs for those in which no registrar remains, and registrars sign for the others.
+ */
+export function planSuccession(
+  all: readonly ElectionRecord[],
+  { office, leaving, joining }: Omit<SuccessionAct, 'kind'>,
+  decisions: Decisions,
+  signer: Signer,
+  { reason, now = Date.now() }: { readonly reason?: string | undefined; readonly now?: number } = {},
+): SuccessionPlan {
+  requireSuccessors(decisions)
+  const change = { kind: 'succeed', office, leaving, joining } as const
+  const seated = all.filter((record) => seatHolders(record, office).some((key) => equalBytes(key, leaving)))
+  const records = seated.filter(needsOfficers)
+  if (records.length === 0) throw refused(all[0]!, `the leaving ${office} has no seat that needs a successor`)
+  for (const record of records) {
+    const fault = faultOf(record, change, decisions)
+    if (fault !== undefined) throw refused(record, fault)
+  }
+  const own = records.filter((one) => isStandIn(one, change, vacantIn(one, decisions), signer.publicKey))
+  const isAdministrator = own.length > 0
+  const signed = isAdministrator ? own : records.filter((record) => !isOrphan(record, decisions))
+  if (signed.length === 0) throw refused(records[0]!, NO_REGISTRAR)
+  const wishes = signed.map((record) => ({ record, change }))
+  const requests = isAdministrator
+    ? newRequest(wishes, reason === undefined ? '' : checkedReason(reason), now + PROMPT_REQUEST_MS)
+    : planRequests(wishes, reason, signer, now)
+  const why = isAdministrator ? 'its own registrars must sign' : NO_REGISTRAR
+  const plan: SuccessionPlan = {
+    ...changePlan(requests.map((one) => ({ ...one, vacant: vacantIn(one.record, decisions) }))),
+    office: isAdministrator ? 'administrator' : 'registrar',
+    leftOut: records.filter((record) => !signed.includes(record)).map((record) => ({ record, why })),
+  }
+  const dropsRoll = (record: ElectionRecord): boolean =>
+    office === 'registrar' && isDraft(record) && isNamedMaker(record, leaving) && record.roll === undefined
+  const makerLeaves: Problem = { code: 'maker-leaves', message: (t) => t.maker.leaves }
+  return signed.some(dropsRoll) ? { ...plan, problems: [...plan.problems, makerLeaves] } : plan
+}

@@ -1,0 +1,225 @@
+/**
+ * The acts of the chair and the registrars on a motion: word, sign, open, close and cancel. Registrars can
+ * open a motion before the meeting's stated beginning, for example as a trial. A motion expires if the
+ * trustees have not made its key within `MOTION_PREPARATION_MS`.
+ */
+import { currentMotion, isOnFloor, type Motion, type Proceedings } from '../../../../client/index.ts'
+import { equalBytes } from '../../../../core/base/index.ts'
+import {
+  administratorOf,
+  type ChangeRequest,
+  type ElectionRecord,
+  faultOfChange,
+  isDraft,
+  isVoid,
+} from '../../../../core/ledger/index.ts'
+import { isFailure, OfficeError } from '../../error.ts'
+import type { Session } from '../../offices.ts'
+import type { Approved, Plan } from '../../plan.ts'
+import { awaitedBy, type ChangeStatus, outcomeOf, waitingRequests } from '../../reading/chain/standing.ts'
+import type { RollFile } from '../../register/codes/roll.ts'
+import { checkedReason, newRequest, registrarIndex } from '../changes/requests.ts'
+import { signRequests } from '../changes/send.ts'
+import { withdrawDrafts } from '../changes/withdraw-drafts.ts'
+import { sendDrafts } from '../drafts/send-drafts.ts'
+import { despiteCopies, publishRoll, signRoll, standingOf } from '../rolls/roll-transactions.ts'
+import { motionDraft, unusualTerms, type Wording } from './drafts.ts'
+import { MOTION_REQUEST_MS } from './limits.ts'
+import { acceptedRoll, MOTIONS_FILE } from './rolls.ts'
+
+export interface WordingPlan
+  extends Plan<{ readonly number: number; readonly wording: Wording; readonly reason: string }> {
+  readonly meeting: Proceedings
+}
+
+type MotionChange = 'open' | 'close' | 'cancel'
+export type MotionAct = 'sign' | MotionChange
+
+export interface MotionPlan extends Plan<{ readonly reason: string; readonly roll: Uint8Array | undefined }> {
+  readonly act: MotionAct
+  readonly meeting: Proceedings
+  readonly motion: Motion
+  readonly roll: RollFile | undefined
+}
+
+/** Returns a motion that is still on the floor: the one with this number, or else the current one. */
+export function motionOnFloor({ motions }: Proceedings, number?: number): Motion {
+  const motion = number === undefined ? currentMotion(motions) : motions[number - 1]
+  if (motion !== undefined && isOnFloor(motion)) return motion
+  const what = motion === undefined ? 'there is no such motion' : `motion ${motion.number} is over`
+  throw new OfficeError('motion-moved-on', `${what}; psephos meeting show says how far the meeting is`)
+}
+
+/** Plans the next motion. `reason` says why it replaces earlier ones. */
+export function planWording(
+  meeting: Proceedings,
+  wording: Wording,
+  reason: string,
+  number: number = meeting.motions.length + 1,
+): WordingPlan {
+  const elections = meeting.uuids.slice(number - 1, number)
+  return {
+    act: 'word',
+    office: 'administrator',
+    elections,
+    content: { number, wording, reason },
+    problems: [],
+    meeting,
+  }
+}
+
+/** Drafts a motion, and first withdraws the motions that are not signed yet. */
+export async function signWording(
+  { meeting, content }: Approved<WordingPlan>,
+  session: Session,
+): Promise<Motion> {
+  const { number, wording, reason } = content
+  const { key } = session
+  const draft = motionDraft(meeting, wording)
+  requireSitting(meeting)
+  if (!equalBytes(key.publicKey, administratorOf(meeting.roster.record)))
+    throw new OfficeError(
+      'unknown-administrator',
+      'only the administrator who drafted a meeting words its motions',
+    )
+  const unsigned = meeting.motions.filter(({ stage }) => stage === 'unsigned').map(({ record }) => record)
+  if (unsigned.length > 0) await withdrawDrafts(session, unsigned, reason)
+  const [read] = await sendDrafts(session, [draft]).catch(withAdviceOnSeats)
+  return { ...read!, number, stage: 'unsigned' }
+}
+
+function withAdviceOnSeats(error: unknown): never {
+  if (!isFailure(error, 'unknown-registrar', 'draft-invalid') || !/registrar|trustee/.test(error.message))
+    throw error
+  const advice = 'If an officer has left, the registrars name a successor: psephos change successor --help'
+  throw new OfficeError(error.code, `${error.message}. ${advice}`, error)
+}
+
+/** Plans a registrar's act. Signing and opening need the motion's `roll`. A published wording never changes. */
+export function planMotion(
+  meeting: Proceedings,
+  motion: Motion,
+  act: MotionAct,
+  reason: string,
+  roll?: RollFile,
+): MotionPlan {
+  const content = { reason, roll: act === 'sign' || act === 'open' ? roll?.hash : undefined }
+  return {
+    act,
+    office: 'registrar',
+    elections: [motion.record.draft.uuid],
+    content,
+    problems: [],
+    meeting,
+    motion,
+    roll,
+  }
+}
+
+/** Signs an act. Returns the status of a closing or a cancellation. */
+export async function signMotion(
+  plan: Approved<MotionPlan>,
+  session: Session,
+): Promise<ChangeStatus | undefined> {
+  const { act, motion } = plan
+  if (act === 'close' || act === 'cancel') return requestOnMotion(plan, session, motion.record, act)
+  await (act === 'sign' ? signMotionRoll : startMotion)(plan, session)
+  return undefined
+}
+
+/**
+ * Signs the roll that follows from the roster, and publishes it if no other registrar has. Each registrar
+ * computes this roll itself, so signatures add up only under the right one.
+ */
+async function signMotionRoll(
+  { meeting, motion, roll }: MotionPlan,
+  session: Session,
+): Promise<ElectionRecord> {
+  const { record, number } = motion
+  const { uuid } = record.draft
+  requireSitting(meeting)
+  const unusual = unusualTerms(meeting.roster.record, motion).join(', and ')
+  if (unusual !== '')
+    throw new OfficeError('motion-unusual', `motion ${number} has ${unusual}; ask the chair to reword it`)
+  if (roll === undefined) throw new OfficeError('motions-unfit', `signing a motion needs ${MOTIONS_FILE}`)
+  if (standingOf(record, roll)?.accepted === true) return record
+  if (record.roll !== undefined)
+    throw new OfficeError(
+      'motion-outdated',
+      `motion ${number} does not have the codes that are valid now; cancel it and word it again`,
+    )
+  return despiteCopies(session, uuid, async () => {
+    const now = (await session.client.election(uuid)).record
+    if (standingOf(now, roll) === undefined) await publishRoll(session, uuid, roll)
+    return signRoll(session, uuid, roll)
+  })
+}
+
+/**
+ * Signs a motion if necessary, waits for its key, and signs its opening. Only signs the motion if it still
+ * lacks other registrars' signatures.
+ */
+async function startMotion(plan: MotionPlan, session: Session): Promise<void> {
+  const { meeting, motion } = plan
+  if (motion.stage === 'open') return
+  const { number } = motionOnFloor(meeting)
+  if (number !== motion.number)
+    throw new OfficeError(
+      'motion-moved-on',
+      `motion ${number} is still on the floor; close or cancel it first`,
+    )
+  let record = await signMotionRoll(plan, session)
+  if (record.roll === undefined) return
+  if (isDraft(record)) {
+    const hasKey = (one: ElectionRecord): boolean => !isDraft(one)
+    record = (await session.client.waitFor(record.draft.uuid, hasKey, session.timeoutS * 1000)).record
+  }
+  await requestOnMotion(plan, session, record, 'open')
+}
+
+/** Returns the open requests of one kind: those that a registrar has signed, and those that it can sign. */
+export function requestsFor(
+  record: ElectionRecord,
+  kind: MotionChange,
+  registrar: Uint8Array,
+  time: number,
+): Readonly<Record<'signed' | 'unsigned', readonly ChangeRequest[]>> {
+  const own = registrarIndex(record, { publicKey: registrar })
+  // Ignore long-lived requests, because a third registrar could complete them much later.
+  const open = waitingRequests([record], time).filter(
+    ({ request, whole }) =>
+      request.change.kind === kind &&
+      (whole?.elections ?? 1) === 1 &&
+      (kind === 'cancel' || request.expiresAt <= time + 2 * MOTION_REQUEST_MS),
+  )
+  return {
+    signed: open.filter((one) => one.signers.includes(own)).map(({ request }) => request),
+    unsigned: open.filter((one) => awaitedBy(one).includes(own)).map(({ request }) => request),
+  }
+}
+
+/** Joins a request with this reason, or else makes one. The signer may not have seen any other reason. */
+async function requestOnMotion(
+  { meeting, content: { reason } }: MotionPlan,
+  session: Session,
+  record: ElectionRecord,
+  kind: MotionChange,
+): Promise<ChangeStatus> {
+  const { key } = session
+  const { time } = meeting.roster
+  const fault = faultOfChange(record, { kind }, time)
+  if (fault !== undefined) throw new OfficeError('change-invalid', fault)
+  const { signed, unsigned } = requestsFor(record, kind, key.publicKey, time)
+  const known = [...unsigned, ...signed].find((one) => one.reason === reason)
+  // The expiry is a full minute, so that registrars who press at the same moment make the same request.
+  const expiresAt = time - (time % 60_000) + MOTION_REQUEST_MS
+  const asked = known
+    ? [outcomeOf({ record, request: known }, time)]
+    : newRequest([{ record, change: { kind } }], checkedReason(reason), expiresAt)
+  return (await signRequests(session, asked))[0]!
+}
+
+function requireSitting({ roster: { record } }: Proceedings): void {
+  if (isVoid(record)) throw new OfficeError('motion-moved-on', 'the meeting is over')
+  acceptedRoll(record)
+}

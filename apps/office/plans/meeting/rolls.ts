@@ -1,0 +1,156 @@
+/**
+ * Derives the roll of each motion from `motions.json` and the roster's certified changes. The file has the
+ * public credential of each voting code in the roster and in every motion, but no names and no codes.
+ *
+ * Its seal proves that its author holds the codes of the accepted roll. No check can prove that the
+ * credentials of one line come from the same code, so the registrar who made the codes is trusted with that.
+ */
+
+import { join } from 'node:path'
+import { setImmediate as pause } from 'node:timers/promises'
+import * as z from 'zod'
+import {
+  concatAll,
+  equalBytes,
+  fromBase64,
+  fromHex,
+  jsonOf,
+  toBase64,
+  toHex,
+} from '../../../../core/base/index.ts'
+import {
+  compareCredentials,
+  flatRoll,
+  hashedRoll,
+  type RollEntry,
+  rollEntries,
+  type SealedLine,
+} from '../../../../core/election/index.ts'
+import {
+  type ElectionRecord,
+  isUnusedSpare,
+  membershipOf,
+  memberUuid,
+  revocationOf,
+} from '../../../../core/ledger/index.ts'
+import { OfficeError } from '../../error.ts'
+import { pointAt } from '../../register/codes/credentials.ts'
+import { allCodesIn } from '../../register/codes/credentials-file.ts'
+import { POINT_BYTES, pointsFor } from '../../register/codes/issue.ts'
+import { asAccepted, type RollFile, readRoll } from '../../register/codes/roll.ts'
+import { openSeal, sealCell } from '../../register/codes/seal.ts'
+import { MOTION_CREDENTIALS_MAX } from './limits.ts'
+
+export const MOTIONS_FILE = 'motions.json'
+
+/** The roster's roll in its order. `inMotions` has the code's credential in each motion, concatenated. */
+export type MotionRolls = readonly (RollEntry & { readonly inMotions: Uint8Array })[]
+
+const FILE = z.strictObject({
+  seal: z.string(),
+  codes: z.array(z.tuple([z.string().regex(/^[\da-f]{64}$/), z.int().min(1), z.string()])),
+})
+
+/** Returns the text of `motions.json`. `directory` has the roster's roll and voting codes. */
+export async function motionsText(record: ElectionRecord, directory: string): Promise<string> {
+  const roll = asAccepted(await readRoll(join(directory, 'roll.json')), record)
+  const codes = await allCodesIn(directory)
+  const uuids = motionUuids(record)
+  const { uuid } = record.draft
+  const { hash, isWeighted } = record.roll ?? roll
+  requireRoom(codes.length, uuids.length)
+  const inRoster = pointsFor(uuid, codes).points
+  const codeOf = new Map(codes.map((code, i) => [toHex(pointAt(inRoster, i)), code]))
+  const entries = rollEntries(roll)
+  const sorted = entries.flatMap(({ credential }) => codeOf.get(toHex(credential)) ?? [])
+  if (!equalBytes(roll.hash, hash) || sorted.length < entries.length)
+    throw new OfficeError(
+      'motions-unfit',
+      "these are not all the voting codes of the meeting's accepted roll",
+    )
+  const columns: Uint8Array[] = []
+  for (const motion of uuids) {
+    columns.push(pointsFor(motion, sorted).points)
+    await pause()
+  }
+  const rolls = entries.map((entry, i) => ({
+    ...entry,
+    inMotions: concatAll(columns.map((points) => pointAt(points, i))),
+  }))
+  return JSON.stringify({
+    seal: sealCell({ uuid, isWeighted, roll: toHex(hash), lines: sealedLines(rolls) }, sorted),
+    codes: rolls.map((one) => [toHex(one.credential), Number(one.weight), toBase64(one.inMotions)]),
+  })
+}
+
+/** Fails if a meeting has too many codes for its number of motions. */
+export function requireRoom(codes: number, motions: number): void {
+  if (codes * motions <= MOTION_CREDENTIALS_MAX) return
+  const most = Math.floor(MOTION_CREDENTIALS_MAX / codes)
+  throw new OfficeError('motions-unfit', `${codes} codes allow ${most} motions; draft the meeting with fewer`)
+}
+
+/** Checks `motions.json`. Fails unless it has `roll` (default: the accepted one), sealed with its codes. */
+export function motionRollsIn(
+  text: string,
+  record: ElectionRecord,
+  path: string = MOTIONS_FILE,
+  roll?: RollFile,
+): MotionRolls {
+  const { hash, isWeighted } = roll ?? acceptedRoll(record)
+  const uuids = motionUuids(record)
+  const unfit = (why: string): OfficeError =>
+    new OfficeError(
+      'motions-unfit',
+      `${path} ${why}; get ${MOTIONS_FILE} from the registrar who made the codes`,
+    )
+  const file = contentOf(text)
+  if (file === undefined) throw unfit('is another kind of file')
+  // The seal does not cover the order of the lines, but spares are known by their places.
+  const rolls = file.codes
+    .map(([credential, weight, points]) => ({
+      credential: fromHex(credential)!,
+      weight: isWeighted ? BigInt(weight) : 1n,
+      inMotions: fromBase64(points) ?? new Uint8Array(),
+    }))
+    .sort((a, b) => compareCredentials(a.credential, b.credential))
+  if (!equalBytes(rollOf(rolls, isWeighted).hash, hash)) throw unfit('is for another roll')
+  const isWhole = rolls.every(({ inMotions }) => inMotions.length === uuids.length * POINT_BYTES)
+  if (!isWhole || openSeal(sealedLines(rolls), file.seal)?.uuid !== record.draft.uuid)
+    throw unfit('was changed after it was sealed')
+  return rolls
+}
+
+/** Returns the roll of a motion: the codes that are valid on the roster now. */
+export function motionRoll(rolls: MotionRolls, roster: ElectionRecord, number: number): RollFile {
+  const entries = rolls
+    .filter(({ credential }, place) => !isUnusedSpare(roster, place) && !revocationOf(roster, credential))
+    .map(({ inMotions, weight }) => ({ credential: pointAt(inMotions, number - 1), weight }))
+  return rollOf(entries, acceptedRoll(roster).isWeighted)
+}
+
+/** Returns the roster's roll. Fails if registrars have not accepted one yet. */
+export function acceptedRoll({ roll, draft }: ElectionRecord): NonNullable<ElectionRecord['roll']> {
+  if (roll !== undefined) return roll
+  throw new OfficeError('roll-unknown', `the meeting has no roll yet; publish and sign one for ${draft.uuid}`)
+}
+
+function motionUuids(roster: ElectionRecord): readonly string[] {
+  const { id, series } = membershipOf(roster)!
+  return Array.from({ length: series.kind === 'meeting' ? series.motions : 0 }, (_, i) =>
+    memberUuid(id, i + 1),
+  )
+}
+
+function contentOf(text: string): z.infer<typeof FILE> | undefined {
+  return FILE.safeParse(jsonOf(text)).data
+}
+
+function rollOf(entries: readonly RollEntry[], isWeighted: boolean): RollFile {
+  return hashedRoll(flatRoll(entries, isWeighted))
+}
+
+/** A register's seal cannot pass for this one, because the owners in a register contain line breaks. */
+function sealedLines(rolls: MotionRolls): readonly SealedLine[] {
+  return rolls.map(({ credential, inMotions }) => ({ credential, owner: toBase64(inMotions) }))
+}

@@ -1,0 +1,123 @@
+/** Plans and signs a registrar's totals of the paper ballots, after the election has closed. */
+
+import {
+  agreedTotals,
+  applies,
+  areSameTotals,
+  type ElectionRecord,
+  faultOfAct,
+  faultOfTotals,
+  type PaperTotals,
+  seatOf,
+  signTransaction,
+} from '../../../../core/ledger/index.ts'
+import { OfficeError } from '../../error.ts'
+import type { Session } from '../../offices.ts'
+import type { Approved, Plan } from '../../plan.ts'
+import {
+  doubtsAbout,
+  fateOf,
+  lastTotals,
+  revealsVotes,
+  type StatedTotals,
+  statedTotals,
+} from '../../reading/chain/paper-standing.ts'
+import { type Signatures, signaturesOf } from '../../reading/chain/signatures.ts'
+import { type AnyRequested, idOf, waitingActs } from '../../reading/chain/standing.ts'
+import { sendAndWait } from '../../transact.ts'
+import { planRequests } from '../changes/requests.ts'
+import { signRequests, timeAfter } from '../changes/send.ts'
+
+/** `number` counts this registrar's statements. */
+export interface TotalsPlan extends Plan<{ readonly totals: PaperTotals; readonly number: number }> {
+  /** Whether there is nothing to sign, because another signature of this registrar would change nothing. */
+  readonly isStated: boolean
+  /** This registrar's earlier totals, if they differ. */
+  readonly replaced: PaperTotals | undefined
+  /** The totals that count now, if they differ. */
+  readonly agreed: PaperTotals | undefined
+  readonly rivals: readonly StatedTotals[]
+  readonly signatures: Signatures
+}
+
+/** Plans the statement of the registrar with this public key. Each ballot paper has totals of its own. */
+export function planTotals(
+  record: ElectionRecord,
+  registrar: Uint8Array,
+  totals: PaperTotals,
+  time: number,
+): TotalsPlan {
+  const fault = totals.details && faultOfTotals(record, totals)
+  if (fault !== undefined) throw new OfficeError('totals-invalid', fault)
+  const last = lastTotals(record, registrar, time)
+  const standing = statedTotals(record, time).filter((one) => fateOf(record, one) !== 'overruled')
+  const same = standing.filter((one) => areSameTotals(one.totals, totals))
+  const rivals = standing.filter((one) => one.registrar !== last?.registrar && !same.includes(one))
+  const ifOther = (other?: PaperTotals): PaperTotals | undefined =>
+    other && !areSameTotals(other, totals) ? other : undefined
+  const problems = [...doubtsAbout(record, totals)]
+  if (revealsVotes(totals)) problems.push({ code: 'totals-revealing', message: (t) => t.revealingTotals })
+  if (rivals.length > 0) problems.push({ code: 'totals-differ', message: (t) => t.totals.differ })
+  const signers = same.map((one) => one.registrar)
+  return {
+    act: 'totals',
+    office: 'registrar',
+    elections: [record.draft.uuid],
+    content: { totals, number: (last?.number ?? 0) + 1 },
+    problems,
+    isStated: applies('requests', record)
+      ? nextSignature(record, registrar, totals, time) === undefined
+      : signers.includes(seatOf(record, registrar)),
+    replaced: ifOther(last?.totals),
+    agreed: ifOther(agreedTotals(record)),
+    rivals,
+    signatures: signaturesOf(record, signers),
+  }
+}
+
+/**
+ * Returns what a registrar must sign to stand for these totals; undefined if it does so already. To return to
+ * the agreed totals, it retracts its signature under other ones.
+ */
+function nextSignature(
+  record: ElectionRecord,
+  publicKey: Uint8Array,
+  totals: PaperTotals,
+  time: number,
+): { readonly asked: AnyRequested; readonly isRetraction: boolean } | { readonly fault: string } | undefined {
+  const seat = seatOf(record, publicKey)
+  const own = waitingActs([record], time).find(
+    ({ request, signers }) => request.change.kind === 'totals' && signers.includes(seat),
+  )
+  if (fateOf(record, { registrar: seat, totals }) === 'agreed')
+    return own && { asked: own, isRetraction: true }
+  const change = { kind: 'totals', totals } as const
+  const fault = faultOfAct(record, change, time)
+  if (fault !== undefined) return { fault }
+  const asked = planRequests([{ record, change }], undefined, { publicKey }, time)[0]!
+  return own && idOf(own) === idOf(asked) ? undefined : { asked, isRetraction: false }
+}
+
+/** Publishes the totals, and returns the record that has them. */
+export async function signTotals(plan: Approved<TotalsPlan>, session: Session): Promise<ElectionRecord> {
+  const { record, time } = await session.client.election(plan.elections[0]!)
+  if (!applies('requests', record)) return signStatement(plan, session)
+  const next = nextSignature(record, session.key.publicKey, plan.content.totals, timeAfter(time))
+  if (next !== undefined && 'fault' in next) throw new OfficeError('totals-invalid', next.fault)
+  return next ? (await signRequests(session, [next.asked], next.isRetraction))[0]!.record : record
+}
+
+/** Publishes the totals of an election that was drafted before protocol version 5. */
+async function signStatement({ elections, content }: TotalsPlan, session: Session): Promise<ElectionRecord> {
+  const { publicKey: registrar, privateKey } = session.key
+  const body = { kind: 'paperTotals', uuid: elections[0]!, registrar, ...content } as const
+  const transaction = signTransaction(session.trust.networkId, body, privateKey)
+  const isStated = (now: ElectionRecord): boolean =>
+    (lastTotals(now, registrar, 0)?.number ?? 0) >= body.number
+  const { record, time } = await sendAndWait(session, body.uuid, [transaction], isStated, session.timeoutS)
+  if (areSameTotals(lastTotals(record, registrar, time)!.totals, body.totals)) return record
+  throw new OfficeError(
+    'stale-totals',
+    'an earlier count of yours became final first; state these totals again',
+  )
+}

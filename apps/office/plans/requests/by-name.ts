@@ -1,0 +1,195 @@
+/**
+ * Plans the requests of commands and programs, which give elections and requests by their ids, and candidates
+ * by their names. `id` is always that of an election, a poll or a series.
+ */
+
+import { withdrawnName } from '../../../../client/changes/index.ts'
+import type { Client } from '../../../../client/index.ts'
+import { lastArgument, shell } from '../../../../core/base/index.ts'
+import {
+  awaitsCount,
+  canBeVoided,
+  companionOf,
+  type ElectionRecord,
+  isBeforeClosing,
+  isRoster,
+  isSeriesId,
+  statusOf,
+  type WholeAct,
+} from '../../../../core/ledger/index.ts'
+import { usageError } from '../../error.ts'
+import { machineTimeZone } from '../../local-time.ts'
+import type { Session } from '../../offices.ts'
+import { readTime } from '../../reading/tables/times.ts'
+import { nameKey } from '../../reading/voters/names.ts'
+import { type AnyPlan, type ChangePlan, planChange, planRetraction, requestsCalled } from '../changes/plan.ts'
+import type { Candidate, Family } from '../changes/scope.ts'
+import { candidatesOf, electionsOf, type Intent, readFamily } from '../changes/scope.ts'
+import { countUncarried } from '../ending/carried-notes.ts'
+import { type DeclarationPlan, planDeclaration } from '../ending/declaration.ts'
+import { lotsFrom, requireDeclaredLot } from '../ending/named-lots.ts'
+import { planRelease, type ReleaseOptions, type ReleasePlan, readOriginals } from '../ending/release.ts'
+import { type CosigningPlan, planSignature } from './cosign.ts'
+
+interface NamedCandidate {
+  readonly name: string
+  /** Counts from 1. */
+  readonly question?: number | undefined
+}
+
+export type NamedChange =
+  | { readonly kind: 'cancel' | 'close' }
+  | { readonly kind: 'move'; readonly to: string; readonly now?: number }
+  | ({ readonly kind: 'withdraw' } & NamedCandidate)
+
+export interface NamedRelease extends ReleasePlan {
+  /** All elections of the id, also those that need no release. */
+  readonly records: readonly ElectionRecord[]
+}
+
+/** Plans a change of plans. If all voting has ended, `close` releases the count instead. */
+export async function planNamedChange(
+  session: Session,
+  id: string,
+  change: NamedChange,
+  reason: string | undefined,
+): Promise<ChangePlan | NamedRelease> {
+  const { client, key } = session
+  const named = await electionsOf(client, id)
+  const all = isOfWholePoll(change.kind, named) ? (await withPoll(client, id)).all : named
+  if (change.kind === 'close' && isOnlyCountLeft(all)) return planNamedRelease(session, id, reason)
+  return planChange(all, intentOf(all, id, change), reason, key)
+}
+
+/** Plans the release of the counts that wait. */
+export async function planNamedRelease(
+  session: Session,
+  id: string,
+  reason: string | undefined,
+): Promise<NamedRelease> {
+  const records = await electionsOf(session.client, id)
+  return {
+    ...planRelease(records, session.key, { reason, ...(await aboutCopies(session, records)) }),
+    records,
+  }
+}
+
+async function aboutCopies(session: Session, records: readonly ElectionRecord[]): Promise<ReleaseOptions> {
+  return {
+    originals: await readOriginals(session.client, records),
+    uncarried: await countUncarried(session, records.filter(awaitsCount)),
+  }
+}
+
+/** A poll has one verdict, so its electorates need the same candidates and lots, and are voided together. */
+function isOfWholePoll(kind: WholeAct['kind'], named: readonly ElectionRecord[]): boolean {
+  return kind === 'withdraw' || kind === 'declare' || (kind === 'cancel' && named.some(canBeVoided))
+}
+
+export interface NamedDeclaration {
+  readonly reason?: string | undefined
+  readonly lot?: readonly string[] | undefined
+  readonly leaveTie?: boolean | undefined
+  readonly acceptDifference?: boolean | undefined
+}
+
+/** Plans the declaration of the provisional results. */
+export async function planNamedDeclaration(
+  { client, key }: Session,
+  id: string,
+  {
+    reason,
+    lot = [],
+    leaveTie: leavesTies = false,
+    acceptDifference: acceptsDifference = false,
+  }: NamedDeclaration,
+): Promise<DeclarationPlan> {
+  const family = await withPoll(client, id)
+  const plan = planDeclaration(family, key, {
+    lots: lotsFrom(family, lot),
+    leavesTies,
+    acceptsDifference,
+    reason,
+  })
+  if (plan.requests.length === 0 && lot.length > 0) requireDeclaredLot(family, lot)
+  return plan
+}
+
+/** Plans a further signature under a request. */
+export async function planNamedSignature(
+  session: Session,
+  id: string,
+  request: string,
+): Promise<CosigningPlan> {
+  const family = await placesOf(session, id, request)
+  return planSignature(family, request, session.key, await aboutCopies(session, family.all))
+}
+
+/** Plans to take back a signature under a request. */
+export async function planNamedRetraction(session: Session, id: string, request: string): Promise<AnyPlan> {
+  return planRetraction((await placesOf(session, id, request)).all, request, session.key)
+}
+
+/** Reads the elections of an id. An electorate brings its whole poll. */
+async function withPoll(client: Client, id: string): Promise<Family> {
+  const whole = await readFamily(client, id)
+  return whole.isPoll ? whole : { all: await electionsOf(client, id), isPoll: false }
+}
+
+/**
+ * Reads the elections that have a request, and those that must follow it. `id` names at least one of them.
+ */
+async function placesOf({ client }: Session, id: string, named: string): Promise<Family> {
+  const all = await electionsOf(client, id)
+  const { whole, request } = requestsCalled(named, all)[0]!
+  const { kind } = request.change
+  if (whole === undefined && kind !== 'withdraw') return { all, isPoll: false }
+  const family = await readFamily(client, id)
+  if (family.isPoll && isOfWholePoll(kind, all)) return family
+  if (whole === undefined) return { all, isPoll: false }
+  return { all: [...new Set(requestsCalled(named, family.all).map(({ record }) => record))], isPoll: false }
+}
+
+/** Whether all voting has ended, and a count of protocol version 5 waits. */
+function isOnlyCountLeft(all: readonly ElectionRecord[]): boolean {
+  const isVoting = all.some((record) => isBeforeClosing(record) && !isRoster(record))
+  return !isVoting && all.some((record) => statusOf(record) === 'closed')
+}
+
+function intentOf(all: readonly ElectionRecord[], id: string, change: NamedChange): Intent {
+  if (change.kind === 'withdraw') return { kind: 'withdraw', candidate: candidateIn(all, id, change) }
+  if (change.kind !== 'move') return { kind: change.kind }
+  const to = readTime(change.to, change.now ?? Date.now(), companionOf(all[0]!).timeZone ?? machineTimeZone())
+  if (!to.ok) throw usageError(`--to: ${to.error.detail}`)
+  return { kind: 'move', to: to.value }
+}
+
+function candidateIn(
+  all: readonly ElectionRecord[],
+  id: string,
+  { name, question }: NamedCandidate,
+): Candidate {
+  // A candidate on a list is also called "Name (List)".
+  const found = candidatesOf(all, !isSeriesId(id)).filter((one) => {
+    const { record, change } = one.wishes[0]!
+    const isAsked = question === undefined || question === change.question + 1
+    return isAsked && [one.name, withdrawnName(change, record.draft)].map(nameKey).includes(nameKey(name))
+  })
+  if (found.length === 0)
+    throw usageError(
+      `no candidate or list is called "${name}"; for the names, run ` +
+        shell`psephos election show ${id} --home DIR`,
+    )
+  if (found.length === 1) return found[0]!
+  // A list has no longer name, so only the question tells it from a candidate who has its name.
+  const lists = found.filter(({ wishes }) => wishes[0]!.change.candidate === undefined)
+  const papers = new Set(found.map(({ wishes }) => wishes[0]!.record))
+  if (question !== undefined && lists.length === 1 && papers.size === 1) return lists[0]!
+  const places = found
+    .flatMap(({ wishes }) => wishes)
+    .map(({ record: { draft }, change }) => {
+      const called = lastArgument(withdrawnName(change, draft))
+      return shell`${isSeriesId(id) ? draft.uuid : id} --question ${change.question + 1} "${called}"`
+    })
+  throw usageError(`several have this name; give one of these: ${[...new Set(places)].join(' or ')}`)
+}

@@ -1,0 +1,49 @@
+/** Plans a further signature under a waiting request for any act, with the checks that its first signer had. */
+import { applies, isAccepting } from '../../../../core/ledger/index.ts'
+import { usageError } from '../../error.ts'
+import { doubtsAbout } from '../../reading/chain/paper-standing.ts'
+import { isChange } from '../../reading/chain/standing.ts'
+import { type AnyPlan, changePlan, planCosigning, requestsCalled, signable } from '../changes/plan.ts'
+import type { Signer } from '../changes/requests.ts'
+import type { Family } from '../changes/scope.ts'
+import { type Contest, contestsOf, declarationProblems } from '../ending/declaration.ts'
+import { type ReleaseOptions, releaseDoubts } from '../ending/release.ts'
+
+export interface CosigningPlan extends AnyPlan {
+  /** The results that a declaration fixes, with its lots. */
+  readonly contests?: readonly Contest[]
+}
+
+/** Plans to sign the request with this id. Fails if a declaration has a lot that does not fit its tie. */
+export function planSignature(
+  { all, isPoll }: Family,
+  id: string,
+  signer: Signer,
+  options: Omit<ReleaseOptions, 'reason'> = {},
+): CosigningPlan {
+  const { now = Date.now() } = options
+  const found = requestsCalled(id, all, now)
+  if (found.some(isChange)) return planCosigning(all, id, signer)
+  const parts = signable(found, signer)
+  const plan = changePlan(parts)
+  const records = parts.map(({ record }) => record)
+  const act = parts[0]!.request.change
+  if (act.kind === 'unstrike')
+    throw usageError(
+      'this request is about voters, who must be found in your own register. ' +
+        'Sign it with psephos roll unstrike',
+    )
+  if (act.kind === 'release') return { ...plan, ...releaseDoubts(records, options) }
+  if (act.kind === 'totals') return { ...plan, problems: doubtsAbout(records[0]!, act.totals) }
+  if (act.kind !== 'declare') return plan
+  const lots = parts.map(({ record, request: { change } }) => [
+    record.draft.uuid,
+    'lots' in change ? change.lots : [],
+  ])
+  // Before protocol version 6, the declaration itself accepts.
+  const accepted = parts.flatMap(({ record, request }) =>
+    isAccepting(request.change) || !applies('reconciliation', record) ? [record] : [],
+  )
+  const contests = contestsOf({ all: isPoll ? all : records, isPoll }, Object.fromEntries(lots), accepted)
+  return { ...plan, contests, problems: declarationProblems(contests, now) }
+}

@@ -1,0 +1,327 @@
+/**
+ * Plans and signs the rolls of a list of elections: of one election or exchange, or of all ballot papers of a
+ * series. All rolls are checked before any is signed. An interrupted signing can be repeated.
+ */
+
+import { dirname } from 'node:path'
+import type { Client, Custody } from '../../../../client/index.ts'
+import { shell, toHex } from '../../../../core/base/index.ts'
+import { exchangeIn } from '../../../../core/election/internal.ts'
+import {
+  awaitsItsPoll,
+  companionOf,
+  type ElectionRecord,
+  eligibleOf,
+  haveSameTexts,
+  isCopy,
+  isSeriesId,
+  isVoid,
+  membershipOf,
+  provisionsOf,
+} from '../../../../core/ledger/index.ts'
+import { OfficeError } from '../../error.ts'
+import { Impossible } from '../../impossible.ts'
+import type { Session } from '../../offices.ts'
+import type { Approved, Plan } from '../../plan.ts'
+import { requireSameQuestions } from '../../reading/chain/other-questions.ts'
+import { fetchPapers, requireSameTerms } from '../../reading/chain/papers.ts'
+import { warnOfDescriptions } from '../../reading/chain/polls.ts'
+import { atScale, requiredScale, requireScale, scaleOf } from '../../reading/voters/scale.ts'
+import { registerIn } from '../../register/codes/credentials-file.ts'
+import { fingerprintOf, fixRegisters } from '../../register/codes/fixed-registers.ts'
+import {
+  asAccepted,
+  type RollFile,
+  readRoll,
+  warnOfWeights,
+  withoutSpares,
+} from '../../register/codes/roll.ts'
+import type { WeightReport } from '../../register/codes/weight-report.ts'
+import {
+  checkReserve,
+  noteShortExchanges,
+  requireExchanged,
+  requireOwnTickets,
+} from '../../register/rolls/exchange/compare.ts'
+import type { ListedExchangeOptions } from '../../register/rolls/exchange/credentials.ts'
+import { noteHolders, warnOfUncomparedGroups } from '../../register/rolls/exchange/groups.ts'
+import { type Findings, withFindings } from '../../register/rolls/findings.ts'
+import type { RollFiles } from '../../register/rolls/series/registers.ts'
+import type { Reporter } from '../../reporter.ts'
+import { lookUntil } from '../../transact.ts'
+import { readOrigin } from '../changes/scope.ts'
+import { custodyProblems } from '../drafts/custody.ts'
+import { readTerms } from '../drafts/terms.ts'
+import { replacementProblems, requireMakersRegister, requireMakersTurn, withOwnRegister } from './maker.ts'
+import { afterSigning, requireFitForReturnCodes, requirePrintersRoll } from './return-key.ts'
+import { type Comparison, compareWithList, type ListInput } from './roll-list.ts'
+import { despiteCopies, publishRoll, signRoll, standingOf } from './roll-transactions.ts'
+import { comparePapers, ofPaper } from './series-rolls.ts'
+
+export interface RollInput extends ListInput, ListedExchangeOptions {
+  /** The content of `roll.json`, if the caller has read it before connecting. */
+  readonly content?: RollFile | undefined
+  /** The registrar who will sign. Without one, the rolls are only checked. */
+  readonly registrar?: Uint8Array | undefined
+  /** Whether to publish the rolls, too. Otherwise, another registrar must have published them. */
+  readonly publishes?: boolean
+  /** What to do with the roll of a reserve exchange that is not needed so far. By default, it is a problem. */
+  readonly earlyReserve?: 'refuse' | 'sign'
+}
+
+/** A roll that has passed the checks for its election. */
+export interface CheckedRoll extends Comparison {
+  readonly record: ElectionRecord
+  /** The election as the network has it, in lines for a terminal. */
+  readonly terms: readonly string[]
+  readonly weights: WeightReport
+  /** True if the roll was compared with the result of the election's exchanges and matched it. */
+  readonly isExchanged: boolean
+}
+
+export interface RollPlan
+  extends Plan<{
+    readonly publishes: boolean
+    readonly rolls: readonly Pick<RollFile, 'hash' | 'spares' | 'fingerprint'>[]
+  }> {
+  /** The entries behind the content's hashes. Abandoned and corrected ballot papers are left out. */
+  readonly rolls: readonly CheckedRoll[]
+  /** The roll of all voters. For ballot papers, it is never published. */
+  readonly all: Comparison
+  readonly custody: Custody
+  /** The directory of the file, in which the printer has the secrets of the return codes. */
+  readonly directory: string
+  /** The path of the key beside which the compared registers are noted. */
+  readonly notes: string | undefined
+}
+
+/** Checks `roll.json` for an election, or `registers.zip` for a series. A registrar signs no roll unseen. */
+export function planRolls(
+  client: Client,
+  id: string,
+  file: string,
+  input: RollInput,
+  reporter: Reporter,
+): Promise<RollPlan> {
+  const { publishes = false } = input
+  return withFindings(reporter, async (findings) => {
+    const check = async (uuid: string, files: RollFiles, own: ListInput): Promise<CheckedRoll> =>
+      checkFor(
+        client,
+        uuid,
+        { ...(input.content ?? (await readRoll(files.roll))), file },
+        { ...input, ...own, id, ownRegister: files.register },
+        findings,
+      )
+    const papers =
+      isSeriesId(id) && (await comparePapers(await fetchPapers(client, id), file, input, check, findings))
+    const rolls = papers
+      ? papers.rolls
+      : [await check(id, { roll: file, register: await registerIn(dirname(file)) }, input)]
+    const elections = rolls.map(({ record }) => record.draft.uuid)
+    const custody = await client.custody(elections[0]!)
+    const problems = [...custodyProblems(custody), ...(input.registrar ? replacementProblems(rolls) : [])]
+    for (const { code, message } of problems) findings.add(code, message)
+    return {
+      act: 'roll',
+      office: 'registrar' as const,
+      elections,
+      content: { publishes, rolls: rolls.map(({ roll }) => signedPart(roll)) },
+      rolls,
+      all: papers ? papers.all : rolls[0]!,
+      custody,
+      directory: dirname(file),
+      notes: input.signer?.key,
+    }
+  })
+}
+
+function signedPart({ hash, spares = [], fingerprint }: RollFile): RollPlan['content']['rolls'][number] {
+  return { hash, spares, ...(fingerprint && { fingerprint }) }
+}
+
+/** Checks a roll file without a network, and compares it with the list of voters. */
+export function checkRoll(
+  file: string,
+  input: ListInput,
+  reporter: Reporter,
+): Promise<Comparison & Pick<CheckedRoll, 'weights'> & Pick<Plan, 'problems'>> {
+  return withFindings(reporter, async (findings) => {
+    const roll = await readRoll(file)
+    const weights = warnOfWeights(withoutSpares(roll), findings.under('weights'))
+    return { weights, ...(await compareWithList({ ...roll, file }, undefined, input, findings)) }
+  })
+}
+
+type NamedRoll = RollFile & { readonly file: string }
+
+interface MemberInput extends RollInput {
+  /** The id of the series if the election is checked as one of its ballot papers. */
+  readonly id: string
+  /** The path of the register that comes with the roll. */
+  readonly ownRegister: string
+}
+
+async function checkFor(
+  client: Client,
+  uuid: string,
+  given: NamedRoll,
+  input: MemberInput,
+  findings: Findings,
+): Promise<CheckedRoll> {
+  const { registrar, publishes, id } = input
+  const record = await lookUntil(
+    async () => (await client.election(uuid)).record,
+    (now) => !registrar || publishes || isVoid(now) || (now.roll ?? standingOf(now, given)) !== undefined,
+  )
+  const accepted = { ...given, ...asAccepted(given, record) }
+  requireTakes(record, accepted, input)
+  await requireFitForPoll(client, record)
+  const roll = await withScale(client, record, accepted, input)
+  const made = provisionsOf(record).maker && { client, record, registrar }
+  if (made) await requireMakersTurn(made, roll, input)
+  requireEnoughVoters(record, withoutSpares(roll).voters)
+  await requireFitForReturnCodes(client, record)
+  if (registrar !== undefined) {
+    await requirePrintersRoll(client, record, { roll, directory: dirname(roll.file) }, registrar)
+    const member = membershipOf(record)
+    if (id === uuid && member?.series.kind === 'papers')
+      requireSameTerms(await fetchPapers(client, member.id))
+    await warnOfDescriptions(client, uuid, findings.under('descriptions'))
+    if (input.earlyReserve !== 'sign')
+      await checkReserve(client, record, input.earlyReserve === 'refuse', findings)
+  }
+  const terms = await readTerms(client, record)
+  const isExchanged = await checkExchanges(client, record, roll, input, findings)
+  const comparison = await compareWithList(roll, { client, record }, input, findings)
+  const own = { directory: dirname(roll.file), register: input.ownRegister }
+  const sealed = made ? await withOwnRegister(made, comparison.roll, own) : comparison.roll
+  if (made) await requireMakersRegister(made, sealed)
+  // Do not warn about weights for an exchange, because its result contains no votes.
+  const isExchange = exchangeIn(record.draft.questions) !== undefined
+  const weights = warnOfWeights(
+    withoutSpares(roll),
+    isExchange ? { warn: () => {} } : findings.under('weights'),
+  )
+  return { ...comparison, roll: sealed, record, terms, weights, isExchanged }
+}
+
+/**
+ * Fails for the copy of an electorate unless its poll is complete and has the same questions and texts.
+ * The ledger ensures all this only from protocol version 6 on.
+ */
+async function requireFitForPoll(client: Client, record: ElectionRecord): Promise<void> {
+  if (!isCopy(record) || record.roll !== undefined) return
+  const origin = await readOrigin(client, record)
+  if (awaitsItsPoll(origin)) throw new Impossible((t) => t.earlyCopy, 'poll-incomplete')
+  if (origin.ending?.electorates === undefined) return
+  requireSameQuestions([origin, record])
+  const { record: original } = await client.election(companionOf(record).corrects!)
+  if (!haveSameTexts(record, original)) throw new Impossible((t) => t.otherTexts)
+}
+
+/** Fails unless the roll has the scale that its election needs. A roll without one has that of the list. */
+async function withScale(
+  client: Client,
+  record: ElectionRecord,
+  roll: NamedRoll,
+  { list }: ListInput,
+): Promise<NamedRoll> {
+  const exchange = exchangeIn(record.draft.questions)
+  const required = requiredScale(record, exchange && (await client.election(exchange.election)).record)
+  if (record.roll === undefined) requireScale(roll.weightScale ?? scaleOf(list?.voters ?? []), required)
+  return required === undefined ? roll : { ...roll, weightScale: required }
+}
+
+/** Fails unless the election has accepted this roll, or can still get the registrar's signature for it. */
+function requireTakes(
+  record: ElectionRecord,
+  roll: NamedRoll,
+  { id, registrar, publishes }: MemberInput,
+): void {
+  const { uuid } = record.draft
+  const isKnown = standingOf(record, roll) !== undefined
+  const cosigns = registrar !== undefined && !publishes
+  if (isVoid(record) && (cosigns || (publishes && record.roll === undefined)))
+    throw new OfficeError(
+      cosigns ? 'refused' : 'wrong-phase',
+      `election ${uuid} was abandoned: ${record.reason ?? 'no reason is given'}; ` +
+        'it needs a new draft with another id, and new codes. Publish their roll before the new opening',
+    )
+  // After an interruption, some ballot papers may have accepted their rolls already.
+  if (record.roll !== undefined && (!isKnown || (publishes && id === uuid)))
+    throw new OfficeError(
+      registrar === undefined && id === uuid ? 'roll-differs' : 'roll-exists',
+      `election ${uuid} ${publishes ? 'already has an accepted roll' : 'has accepted another roll,'} of ` +
+        `${eligibleOf(record)!.voters} voters, with hash ${toHex(record.roll.hash)}. ` +
+        'An accepted roll cannot be replaced',
+    )
+  if (cosigns && !isKnown)
+    throw new OfficeError(
+      'roll-unknown',
+      provisionsOf(record).maker
+        ? `the maker has not published this roll (hash ${toHex(roll.hash)}) for election ${uuid}, ` +
+            'or has replaced it; ask for its newest roll and register'
+        : `nobody has published this roll (hash ${toHex(roll.hash)}) for election ${uuid}; ` +
+            shell`publish it with psephos roll publish ${id} ${roll.file} --key REGISTRAR.key --home DIR`,
+    )
+}
+
+/**
+ * Fails if a roll that is not accepted yet has fewer voters than the election's count needs ballots. An election
+ * with paper ballots takes any roll, because its voters on paper need it to open.
+ */
+function requireEnoughVoters(record: ElectionRecord, voters: number): void {
+  const { leastBallots = 0, paper } = provisionsOf(record)
+  if (paper !== true && record.roll === undefined && voters < leastBallots)
+    throw new Impossible((t) => t.ending.fewVoters({ voters, least: leastBallots }), 'roll-too-short')
+}
+
+/** Fails unless the roll follows from the election's exchanges. Returns false if it was compared with none. */
+async function checkExchanges(
+  client: Client,
+  record: ElectionRecord,
+  roll: NamedRoll,
+  input: RollInput,
+  findings: Findings,
+): Promise<boolean> {
+  const { uuid } = record.draft
+  const reporter = findings.under('exchanges')
+  if (input.despiteExchange === true) {
+    requireOwnTickets(record, roll)
+    reporter.warn('this roll is not compared with the exchanges of the election, as you asked')
+    return false
+  }
+  const listed = input.list && atScale(input.list.voters, roll.weightScale)
+  if (!(await requireExchanged(client, uuid, roll, { listed, ...input }, reporter))) return false
+  reporter.progress(`${roll.file} is the roll that follows from the exchanges of the election`)
+  if (input.signer)
+    await warnOfUncomparedGroups(client, uuid, input.signer.key, findings.under('other-groups'))
+  await noteShortExchanges(client, uuid, findings)
+  return true
+}
+
+/** Signs the rolls, and sends the return keys that this makes due. Returns the rolls with the new records. */
+export async function signRolls(plan: Approved<RollPlan>, session: Session): Promise<readonly CheckedRoll[]> {
+  const { key, reporter } = session
+  const { rolls, notes } = plan
+  if (notes !== undefined)
+    for (const { record, roll, registers, groups } of rolls) {
+      const fingerprints = registers.map((register) => fingerprintOf(register, key))
+      await fixRegisters(notes, record, roll.hash, fingerprints, reporter)
+      if (groups) await noteHolders({ key: notes, signingKey: key }, groups.holders, groups.comparedRolls)
+    }
+  const signed: ElectionRecord[] = []
+  for (const { record, roll } of rolls) {
+    const { uuid } = record.draft
+    if (rolls.length > 1) reporter.progress(`signing the roll of ${uuid}`, signed.length / rolls.length)
+    const signing = despiteCopies(session, uuid, async () => {
+      if (plan.content.publishes && record.roll === undefined)
+        await publishRoll(session, uuid, roll, reporter.progress)
+      return signRoll(session, uuid, roll)
+    })
+    signed.push(await (rolls.length > 1 ? signing.catch(ofPaper(record)) : signing))
+  }
+  const now = await afterSigning(signed, plan.directory, session)
+  return rolls.map((one, i) => ({ ...one, record: now[i]! }))
+}

@@ -1,0 +1,103 @@
+/** Compares the rolls of several ballot papers with each other, and with the list of voters. */
+
+import { toHex } from '../../../../core/base/index.ts'
+import { type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
+import { isFailure, OfficeError, usageError } from '../../error.ts'
+import { type CertifiedPapers, requireSameTerms } from '../../reading/chain/papers.ts'
+import { personKey } from '../../reading/voters/directory.ts'
+import { labelOf, PeopleDiffer } from '../../register/codes/compare.ts'
+import { readRoll } from '../../register/codes/roll.ts'
+import type { Findings } from '../../register/rolls/findings.ts'
+import { audienceOf, audienceText, requireAllotment } from '../../register/rolls/series/allot.ts'
+import { type RollFiles, withRegisters } from '../../register/rolls/series/registers.ts'
+import { oneLine } from '../../text.ts'
+import { type Comparison, compareWithList, type ListInput } from './roll-list.ts'
+
+type PaperRoll = Comparison & { readonly record: ElectionRecord; readonly terms: readonly string[] }
+
+/** Runs `check` for each paper's roll in a `registers.zip`, with the voters who get that paper by the list. */
+export async function comparePapers<Roll extends PaperRoll>(
+  certified: CertifiedPapers,
+  file: string,
+  { list, register, missing }: ListInput,
+  check: (uuid: string, files: RollFiles, input: ListInput) => Promise<Roll>,
+  findings: Findings,
+): Promise<{ readonly all: Comparison; readonly rolls: readonly Roll[] }> {
+  const { id, series, papers } = certified
+  if (register !== undefined || missing !== undefined)
+    throw usageError(`leave out --register and --missing: ${file} has the registers of all voters`)
+  requireSameTerms(certified)
+  const places = list && requireAllotment(series, list)
+  const inputOf = (files: RollFiles, own: ListInput['list']): ListInput => ({
+    list: own,
+    register: own ? [files.register] : [],
+    unproven: 'refuse',
+  })
+  return withRegisters(file, certified, async (files) => {
+    const roll = { ...(await readRoll(files.get(id)!.roll)), file }
+    const all = await compareWithList(roll, undefined, inputOf(files.get(id)!, list), findings)
+    const lines = linesOf(all)
+    const rolls: Roll[] = []
+    for (const [i, { record }] of papers.entries()) {
+      const own = files.get(record.draft.uuid)
+      if (own === undefined || isVoid(record)) continue
+      const part = list && { ...list, voters: places![i]!.map((place) => list.voters[place]!) }
+      const paper = await check(record.draft.uuid, own, inputOf(own, part)).catch(ofPaper(record))
+      requireSameLines(lines, paper)
+      requireSameSpares(all, paper)
+      const head = `BALLOT PAPER ${i + 1} of ${papers.length}, for ${audienceText(audienceOf(series, i))}`
+      rolls.push({ ...paper, terms: [head, ...paper.terms] })
+    }
+    if (rolls.length > 0) return { all, rolls }
+    throw new OfficeError('refused', `no ballot paper of ${id} can take these rolls any more; draft new ones`)
+  })
+}
+
+/** Returns an error handler that adds the paper's name to an error. */
+export function ofPaper({ draft }: ElectionRecord): (error: unknown) => never {
+  const paper = oneLine(draft.name)
+  const mark = (names: readonly string[]): readonly string[] => names.map((name) => `${paper}: ${name}`)
+  return (error) => {
+    if (!isFailure(error)) throw error
+    if (!(error instanceof PeopleDiffer))
+      throw new OfficeError(error.code, `ballot paper "${paper}": ${error.message}`, error)
+    const { strangers, missing, reweighted } = error.differences
+    throw new PeopleDiffer({
+      strangers: mark(strangers),
+      missing: mark(missing),
+      reweighted: mark(reweighted),
+    })
+  }
+}
+
+/** Maps each voter of the own list to the way in which the register writes that voter. */
+function linesOf({ people, registers }: Comparison): ReadonlyMap<string, string | undefined> {
+  const written = new Map(registers.flat().map((line) => [toHex(line.credentialOf()), personKey(line)]))
+  return new Map(people.map((voter) => [personKey(voter), written.get(voter.credential)]))
+}
+
+/** Fails if a paper's register writes a voter differently. A later strike would then miss this paper. */
+function requireSameLines(all: ReturnType<typeof linesOf>, paper: PaperRoll): void {
+  const own = linesOf(paper)
+  const odd = paper.people.find((voter) => own.get(personKey(voter)) !== all.get(personKey(voter)))
+  if (odd === undefined) return
+  throw new OfficeError(
+    'register-unfit',
+    `the register of "${oneLine(paper.record.draft.name)}" writes "${labelOf(odd)}" differently from the ` +
+      'register of all voters. Do not sign; ask for new codes',
+  )
+}
+
+/** Fails unless a paper has all spares. Otherwise, no stolen code of its voters could be replaced. */
+function requireSameSpares(all: Comparison, paper: PaperRoll): void {
+  const namesOf = ({ spares = [] }: Comparison): string =>
+    spares
+      .map(({ name }) => name)
+      .sort()
+      .join()
+  if (namesOf(all) === namesOf(paper)) return
+  throw new OfficeError(
+    'register-unfit',
+    `"${oneLine(paper.record.draft.name)}" has other spare codes. Do not sign; ask for new codes`,
+  )
+}

@@ -1,0 +1,176 @@
+/**
+ * Gives a trustee month keys, and destroys old ones (docs/guides/forgetting.md). Each step is durable before
+ * the next begins. After a kill the home has all keys that it needs, and the same command finishes the work.
+ *
+ *     month keys   1. store a new key as not backed up   2. back it up   3. store it as backed up
+ *     forgetting   1. back up the later key   2. begin the record   3. store the key   4. complete the record
+ *
+ * The first order ensures that a retry backs up the same random key. A backup of another one would look good,
+ * but open nothing.
+ */
+import { open, stat, unlink } from 'node:fs/promises'
+import { dirname, resolve } from 'node:path'
+import { assert, equalBytes, isoTime, toHex } from '../../../../core/base/index.ts'
+import { PRIVATE_KEY_BYTES } from '../../../../core/crypto/index.ts'
+import { NodeError } from '../../../../node/error.ts'
+import { replaceFile, syncDirectory } from '../../../../node/file-system.ts'
+import type { TrusteeCard } from '../../../../node/home/card.ts'
+import { dataPaths, type Home, homeKeyFiles, once, openHome, readHome } from '../../../../node/home/home.ts'
+import { asCaller } from '../../../../node/home/owner.ts'
+import { beginRecord, type ForgettingRecord, settleRecords } from '../../../../node/home/trustee-forgotten.ts'
+import { sweepKeyDrafts, withKeyLock } from '../../../../node/keys/key-lock.ts'
+import { type AskPassphrase, keyFile, readKeyFile } from '../../../../node/keys/keys.ts'
+import { decodeKeystore, type Protection } from '../../../../node/keys/keystore.ts'
+import { MAX_KEY_FILE_BYTES } from '../../../../node/keys/limits.ts'
+import { decodeBackup, openBackup } from '../../../../node/keys/trustee-backup.ts'
+import {
+  joinTrusteeKeys,
+  keyOfMonth,
+  type MonthKey,
+  monthOf,
+  monthText,
+} from '../../../../node/keys/trustee-months.ts'
+import { nodeError } from '../../../../node/lifetime.ts'
+import { systemRandom } from '../../../../node/random.ts'
+import { type Database, openLevelDatabase } from '../../../../storage/index.ts'
+import { readInput, requireFree, writeNewFile } from '../../files.ts'
+import type { Fate, ForgetPlan } from './forget-plan.ts'
+import { backupTrustee, requireSeed } from './trustee-home.ts'
+
+/** A trustee's home that no other process uses. */
+export interface StoppedHome {
+  readonly home: Home
+  readonly database: Database
+  /** Replaces the month key in the key file, which keeps its passphrase. */
+  readonly store: (months: MonthKey) => Promise<void>
+}
+
+/** Where the new backup goes, and its passphrase. */
+export interface BackupPlace {
+  readonly out: string
+  readonly protection: Protection
+}
+
+/**
+ * Locks a trustee's home, opens its keys, tidies up after a killed command, and runs `use`. Fails with
+ * `home-in-use` while a node or trustee runs there, because that process would go on with its old keys.
+ */
+export async function withStoppedHome<T>(
+  directory: string,
+  ask: AskPassphrase,
+  use: (stopped: StoppedHome) => Promise<T>,
+): Promise<T> {
+  await readHome(directory)
+  return withKeyLock(directory, async () => {
+    const database = await openLevelDatabase(dataPaths(directory).database).catch((cause: unknown) => {
+      const error = nodeError(cause)
+      throw error.code === 'home-in-use' ? new NodeError(error.code, stopFirst(directory), cause) : error
+    })
+    try {
+      const askOnce = once(ask)
+      const home = await openHome(directory, askOnce)
+      const seed = requireSeed(home)
+      const { path, purpose } = homeKeyFiles(directory).trusteeSeed
+      const keystore = decodeKeystore(await readKeyFile(path))
+      const protection = keystore.ok
+        ? { passphrase: await askOnce(), scryptN: keystore.value.kdf.n }
+        : undefined
+      await sweepKeyDrafts(directory)
+      if (home.keys.trusteeMonths) await settleRecords(directory, home.keys.trusteeMonths.month)
+      const store = async (months: MonthKey): Promise<void> =>
+        replaceFile(path, await keyFile(joinTrusteeKeys({ seed, months }), purpose, protection), 0o600)
+      return await use({ home, database, store })
+    } finally {
+      await database.close()
+    }
+  })
+}
+
+function stopFirst(directory: string): string {
+  return (
+    `a node or trustee runs in ${directory}, and would go on with its old keys: stop it first. ` +
+    'While a validator is stopped, the network has one vote less'
+  )
+}
+
+/** Gives the trustee a month key unless it has one, and backs it up. */
+export async function beginMonthKeys(
+  { home, store }: StoppedHome,
+  place: BackupPlace,
+): Promise<{ readonly card: TrusteeCard; readonly months: MonthKey }> {
+  let months = home.keys.trusteeMonths
+  if (months === undefined) {
+    await requireFree(place.out)
+    // Begin with the network's first month, so that a wrong clock shuts out no election.
+    months = { month: monthOf(home.genesis.time), key: systemRandom(PRIVATE_KEY_BYTES), isBackedUp: false }
+    await store(months)
+  }
+  const backedUp = { ...months, isBackedUp: true }
+  const card = await asCaller(place.out, () => saveBackup(home, backedUp, place))
+  if (!months.isBackedUp) await store(backedUp)
+  return { card, months: backedUp }
+}
+
+/** Carries out a plan that has no obstacles, and returns its record. */
+export async function forget(
+  { home, store }: StoppedHome,
+  plan: ForgetPlan,
+  place: BackupPlace,
+  now: number,
+): Promise<ForgettingRecord> {
+  const { directory, keys } = home
+  const key = keys.trusteeMonths && keyOfMonth(keys.trusteeMonths, plan.before)
+  assert(key !== undefined && plan.obstacles.length === 0, 'the plan is for this key, and is allowed')
+  const months = { month: plan.before, key, isBackedUp: true }
+  const { name, publicKey } = await asCaller(place.out, () => saveBackup(home, months, place))
+  const before = monthText(plan.before)
+  const named = (wanted: Fate): ForgettingRecord['forgotten'] =>
+    plan.elections
+      .filter(({ fate, month }) => fate === wanted && month < before)
+      .map(({ uuid, name, status, month }) => ({ uuid, name, status, month }))
+  const record: ForgettingRecord = {
+    version: 1,
+    network: toHex(home.networkId),
+    trustee: { name, publicKey },
+    from: monthText(plan.from),
+    before,
+    at: isoTime(now),
+    height: plan.height,
+    backup: resolve(place.out),
+    forgotten: named('forgotten'),
+    keptBySeed: named('seed'),
+    givenUp: plan.givenUp,
+  }
+  await beginRecord(directory, record)
+  await store(months)
+  await settleRecords(directory, plan.before)
+  return record
+}
+
+/**
+ * Writes a backup with this month key durably, and reads it back. Accepts what a killed command has left at
+ * the place: the same backup, or an empty file. Uses no temporary file, which would be a hidden copy.
+ */
+async function saveBackup(home: Home, months: MonthKey, place: BackupPlace): Promise<TrusteeCard> {
+  const { out, protection } = place
+  const secret = joinTrusteeKeys({ seed: requireSeed(home), months })
+  const keys = { ...home.keys, trusteeMonths: months }
+  const { file, card } = await backupTrustee({ ...home, keys }, protection)
+  const found = await stat(out).catch(() => undefined)
+  if (found?.isFile() && (await holds(place, secret))) {
+    const handle = await open(out, 'r+')
+    await handle.sync().finally(() => handle.close())
+    await syncDirectory(dirname(out))
+    return card
+  }
+  if (found?.isFile() && found.size === 0) await unlink(out)
+  await writeNewFile(out, file, 0o600)
+  if (await holds(place, secret)) return card
+  throw new NodeError('backup-invalid', `${out} cannot be read back: write the backup to another disk`)
+}
+
+async function holds({ out, protection }: BackupPlace, secret: Uint8Array): Promise<boolean> {
+  const backup = decodeBackup(await readInput(out, MAX_KEY_FILE_BYTES).catch(() => new Uint8Array(0)))
+  const opened = backup.ok ? await openBackup(backup.value, protection.passphrase) : backup
+  return opened.ok && equalBytes(opened.value, secret)
+}

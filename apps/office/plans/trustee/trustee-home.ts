@@ -1,0 +1,156 @@
+/**
+ * Creates the home of a trustee that is not a validator, such as a notary. Also backs up and restores a
+ * trustee, so that it can move to another machine. Two machines with the same seed would both act as this
+ * trustee, so `psephos trustee restore` asks the operator to confirm that the old machine has stopped for
+ * good.
+ */
+
+import { readFile } from 'node:fs/promises'
+import { toHex } from '../../../../core/base/index.ts'
+import { systemClock } from '../../../../node/clock.ts'
+import { NodeError } from '../../../../node/error.ts'
+import { replaceFile } from '../../../../node/file-system.ts'
+import {
+  decodeTrusteeCard,
+  encodeCard,
+  requirePartyName,
+  type TrusteeCard,
+  trusteeCard,
+} from '../../../../node/home/card.ts'
+import {
+  cardPath,
+  createHome,
+  exists,
+  genesisPath,
+  type Home,
+  homeKeyFiles,
+  isOfNoNetwork,
+  type PublicHome,
+  readHome,
+  requireGenesis,
+} from '../../../../node/home/home.ts'
+import { openDecryptions } from '../../../../node/home/trustee-decryptions.ts'
+import { createKeys, loadKey, readKeyFile, saveKey } from '../../../../node/keys/keys.ts'
+import { isKeystore, type Protection } from '../../../../node/keys/keystore.ts'
+import { encodeBackup, type TrusteeBackup } from '../../../../node/keys/trustee-backup.ts'
+import { joinTrusteeKeys, type TrusteeKeys } from '../../../../node/keys/trustee-months.ts'
+import { systemRandom } from '../../../../node/random.ts'
+
+/** The content of a trustee's home. If `seed` is omitted, a new seed is created. */
+export interface TrusteeHomeContent extends Partial<TrusteeKeys> {
+  readonly genesisFile: Uint8Array
+  readonly name: string
+  readonly peers: readonly string[]
+}
+
+/**
+ * Creates the home of a trustee that is not a validator. Its node accepts no connections, and only dials
+ * validators and peers.
+ */
+export async function createTrusteeHome(
+  directory: string,
+  { genesisFile, name, peers, seed, months }: TrusteeHomeContent,
+  protection?: Protection,
+): Promise<{ readonly home: Home; readonly card: TrusteeCard }> {
+  const nameless = peers.find((peer) => !/\/p2p\/[^/]+$/.test(peer))
+  if (nameless !== undefined)
+    throw new NodeError('address-invalid', `${nameless}: an address of a peer ends in /p2p/PEER`)
+  requirePartyName(name)
+  const { network, trusteeSeed } = createKeys(systemRandom)
+  const keys = { network, trusteeSeed: seed ?? trusteeSeed, ...(months && { trusteeMonths: months }) }
+  const settings = { name, listen: [], peers, logLevel: 'info' } as const
+  const home = await createHome(directory, { genesisFile, settings, keys }, protection)
+  return { home, card: trusteeCard(name, keys.trusteeSeed) }
+}
+
+/** Returns the trustee's seed. Fails with `trustee-missing` if the home has no trustee. */
+export function requireSeed({ directory, keys }: Home): Uint8Array {
+  if (keys.trusteeSeed !== undefined) return keys.trusteeSeed
+  throw new NodeError(
+    'trustee-missing',
+    `${directory} is not the home of a trustee: it has no keys/trustee.seed`,
+  )
+}
+
+/** Makes a backup of the trustee in a home. The backup is encrypted with its own passphrase. */
+export async function backupTrustee(
+  home: Home,
+  protection: Protection,
+): Promise<{ readonly file: Uint8Array; readonly card: TrusteeCard }> {
+  const { directory, settings, networkId } = home
+  const [seed, months] = [requireSeed(home), home.keys.trusteeMonths]
+  // Prefer the name on the trustee's card, because a trustee that was restored into a validator's home keeps
+  // its own name.
+  const path = cardPath(directory)
+  const written = (await exists(path)) ? decodeTrusteeCard(new Uint8Array(await readFile(path))) : undefined
+  const card = trusteeCard(written?.name ?? settings.name, seed)
+  const file = await encodeBackup({ name: card.name, networkId, seed, months }, protection, systemRandom)
+  return { file, card }
+}
+
+export type RestorePlace =
+  | { readonly kind: 'new'; readonly directory: string; readonly genesisFile: Uint8Array }
+  | { readonly kind: 'existing'; readonly directory: string; readonly isEncrypted: boolean }
+
+/** Checks whether a backup can be restored into a directory, without changing anything. */
+export async function planRestore(
+  directory: string,
+  { network }: TrusteeBackup,
+  genesisFile: Uint8Array | undefined,
+): Promise<RestorePlace> {
+  if (genesisFile !== undefined) {
+    requireNetwork(network, requireGenesis(genesisFile).networkId, 'the genesis file is')
+  }
+  if (!(await exists(genesisPath(directory))) && !(await isOfNoNetwork(directory))) {
+    if (genesisFile === undefined)
+      throw new NodeError(
+        'home-missing',
+        `there is no home at ${directory}; to make one, give --genesis FILE`,
+      )
+    return { kind: 'new', directory, genesisFile }
+  }
+  const { networkId }: PublicHome = await readHome(directory)
+  requireNetwork(network, networkId, `${directory} is a home`)
+  const { network: networkKey, trusteeSeed } = homeKeyFiles(directory)
+  if (await exists(trusteeSeed.path))
+    throw new NodeError(
+      'trustee-exists',
+      `${trusteeSeed.path} exists, and a trustee's seed is never overwritten: restore into another home`,
+    )
+  return { kind: 'existing', directory, isEncrypted: isKeystore(await readKeyFile(networkKey.path)) }
+}
+
+/** Fails unless the passphrase opens an existing home's keys. All keys of a home share one passphrase. */
+export async function requirePassphraseOf(directory: string, passphrase: string): Promise<void> {
+  const { path, purpose } = homeKeyFiles(directory).network
+  await loadKey(path, purpose, () => Promise.resolve(passphrase))
+}
+
+/** Restores a trustee from a decrypted backup. Returns the trustee's card, which is the same as before. */
+export async function restoreTrustee(
+  place: RestorePlace,
+  trustee: TrusteeKeys & Pick<TrusteeHomeContent, 'name' | 'peers'>,
+  protection?: Protection,
+): Promise<TrusteeCard> {
+  const { directory } = place
+  // Mark the trustee as restored before writing the seed, so that a restored seed never exists without the
+  // mark.
+  await openDecryptions(directory).markRestored(systemClock.now())
+  if (place.kind === 'new') {
+    const { genesisFile } = place
+    return (await createTrusteeHome(directory, { genesisFile, ...trustee }, protection)).card
+  }
+  const card = trusteeCard(trustee.name, trustee.seed)
+  const { path, purpose } = homeKeyFiles(directory).trusteeSeed
+  // Replace any existing card. The home has no seed, so such a card can only be left over from an earlier
+  // trustee or an interrupted restore.
+  await replaceFile(cardPath(directory), encodeCard(card), 0o644)
+  await saveKey(path, joinTrusteeKeys(trustee), purpose, protection)
+  return card
+}
+
+function requireNetwork(expected: string, networkId: Uint8Array, what: string): void {
+  const found = toHex(networkId)
+  if (found !== expected)
+    throw new NodeError('wrong-network', `${what} of network ${found}, the backup is of network ${expected}`)
+}

@@ -1,0 +1,69 @@
+/** Finds the voters of a corrected copy who were struck off in its original. Their credentials differ. */
+import type { CertifiedElection, Client } from '../../../../client/index.ts'
+import { fromHex, toHex } from '../../../../core/base/index.ts'
+import { type ElectionRecord, firstCredential, isCopy } from '../../../../core/ledger/index.ts'
+import { OfficeError } from '../../error.ts'
+import type { Person } from '../../reading/voters/directory.ts'
+import { labelOf } from '../../register/codes/compare.ts'
+import { singleRegister } from '../../register/codes/spares/added.ts'
+import { type OldFiles, ownRegister } from '../../register/codes/spares/copy.ts'
+import { loadVoterRegister, type VoterRegister } from '../../register/codes/voter-register.ts'
+import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
+import { readOriginals } from '../ending/release.ts'
+
+export interface CarriedVoter extends PaperVoter {
+  readonly person: Person
+}
+
+export interface CarriedStrikes {
+  readonly original: CertifiedElection
+  /** The struck-off voters, with their credentials in the copy. */
+  readonly voters: readonly CarriedVoter[]
+  /** The names of struck-off voters who are missing from the copy. */
+  readonly absent: readonly string[]
+}
+
+/** Loads the register of any original of a copy, because an earlier copy may have ended without the strikes. */
+async function originalRegister(
+  client: Client,
+  copy: ElectionRecord,
+  files: OldFiles,
+): Promise<VoterRegister> {
+  const earlierCopies = (await readOriginals(client, [copy])).filter(isCopy)
+  for (const earlier of earlierCopies) {
+    const register = await ownRegister(client, earlier, files).catch((error: unknown) => {
+      if (error instanceof OfficeError && error.code === 'register-unfit') return undefined
+      throw error
+    })
+    if (register !== undefined) return register
+  }
+  return ownRegister(client, copy, files)
+}
+
+/** Matches the people by the registers of both elections. `register` is that of the copy. */
+export async function paperVotersOf(
+  client: Client,
+  copy: ElectionRecord,
+  files: OldFiles & { readonly register: string },
+): Promise<CarriedStrikes> {
+  const { record, owners } = (await originalRegister(client, copy, files)).elections[0]!
+  const { uuid } = record.draft
+  const present = await loadVoterRegister(singleRegister(copy, files.register))
+  const [voters, absent]: [CarriedVoter[], string[]] = [[], []]
+  const firsts = [...(await client.struckOff(uuid))].map((one) =>
+    toHex(firstCredential(record, fromHex(one)!)),
+  )
+  for (const first of new Set(firsts)) {
+    const person = owners.get(first)
+    if (person === undefined)
+      throw new OfficeError(
+        'register-unfit',
+        `${files.oldRegister} lacks a voter who was struck off in ${uuid}`,
+      )
+    const found = present.find(person)
+    const credential = found && present.currentCode(found)
+    if (credential === undefined) absent.push(labelOf(person))
+    else voters.push({ name: labelOf(person), credential, person })
+  }
+  return { original: await client.election(uuid), voters, absent }
+}

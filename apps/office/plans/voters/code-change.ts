@@ -1,0 +1,321 @@
+/**
+ * Turns a registrar's decision about one person into a change for each of that person's elections. All of
+ * them give out the same spare letter. If an earlier attempt reached only some, the plan completes it.
+ *
+ * A removed person cannot be added again. So a person who was added to the wrong ballot papers must be
+ * removed, and then added under another name and number. If simultaneous requests assign one spare to two
+ * voters, the letter's number is not shown, and the registrars must replace one voter's code again.
+ */
+
+import { votesText } from '../../../../client/format/index.ts'
+import type { Client } from '../../../../client/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import { exchangeIn } from '../../../../core/election/internal.ts'
+import {
+  awaitsCount,
+  canBeCopied,
+  type ElectionRecord,
+  isBeforeClosing,
+  isSameChange,
+  madeChanges,
+  maxRemovals,
+  provisionsOf,
+  statusOf,
+  type VoterChange,
+} from '../../../../core/ledger/index.ts'
+import { Impossible } from '../../impossible.ts'
+import type { Message } from '../../message.ts'
+import type { Problem } from '../../problem.ts'
+import { fetchPapers, paperOf } from '../../reading/chain/papers.ts'
+import { waitingRequests } from '../../reading/chain/standing.ts'
+import { type Person, personKey } from '../../reading/voters/directory.ts'
+import { scaleOf } from '../../reading/voters/scale.ts'
+import { labelOf } from '../../register/codes/compare.ts'
+import type { SpareLine } from '../../register/codes/register.ts'
+import { lookalikesIn, tagOf } from '../../register/codes/spares/added.ts'
+import {
+  type ElectionCodes,
+  isLive,
+  isUnusedOn,
+  numberOn,
+  type VoterRegister,
+} from '../../register/codes/voter-register.ts'
+import { exclusivePapers } from '../../register/rolls/series/allot.ts'
+import { oneLine } from '../../text.ts'
+import { type ChangePlan, changePlan } from '../changes/plan.ts'
+import { planRequests, registrarIndex, type Signer } from '../changes/requests.ts'
+
+export interface Decision {
+  readonly kind: VoterChange['kind']
+  readonly person: Person
+  /** The weight of a new voter, in the scale of the spares. */
+  readonly weight?: bigint
+  /** The uuids of a new voter's ballot papers. Default: all. */
+  readonly papers?: readonly string[]
+  /** Default: the reason of a waiting request for the same change, or else `newReason`. */
+  readonly reason?: string | undefined
+  readonly newReason?: string
+}
+
+export interface VoterPlan extends ChangePlan {
+  /** Says which person changes, and how. */
+  readonly summary: readonly Message[]
+  readonly spare: number | undefined
+  /** Whether the old letter has check numbers, which a cheating page may have seen. */
+  readonly hasReturnCodes: boolean
+}
+
+/**
+ * Plans a change. It has no requests if the person is added already. A new voter must be noted (`notePerson`)
+ * before the register is loaded.
+ */
+export async function planVoterChange(
+  client: Pick<Client, 'voter' | 'election'>,
+  register: VoterRegister,
+  decision: Decision,
+  signer: Signer,
+): Promise<VoterPlan> {
+  const { kind, person, weight = 1n, newReason } = decision
+  const { elections, spare, problems } = await chooseCodes(client, register, decision, signer)
+  const wishes = elections.map((codes) => ({
+    record: codes.record,
+    change: changeOn(register, codes, decision, spare ?? 0),
+  }))
+  const [waiting] = wishes.flatMap(({ record, change }) =>
+    waitingRequests([record]).filter(({ request }) => isSameChange(request.change, change)),
+  )
+  const reason = decision.reason ?? (newReason && (waiting?.request.reason ?? newReason))
+  const summary: Message[] = [(t) => t.spares.acts[kind]({ name: labelOf(person) })]
+  if (kind === 'add')
+    summary.push((t) => t.spares.weight({ weight: votesText(weight, scaleOf(register.spares)) }))
+  const hasReturnCodes =
+    ['replace', 'proxy'].includes(kind) && wishes.some(({ record }) => provisionsOf(record).returnCodes)
+  return { ...changePlan(planRequests(wishes, reason, signer)), problems, summary, spare, hasReturnCodes }
+}
+
+/** Chooses the elections that lack a person's change, and the spare that they give out. */
+async function chooseCodes(
+  client: Pick<Client, 'voter' | 'election'>,
+  register: VoterRegister,
+  decision: Decision,
+  signer: Signer,
+): Promise<{
+  elections: readonly ElectionCodes[]
+  spare?: number | undefined
+  problems: readonly Problem[]
+}> {
+  const { kind, person, papers } = decision
+  const name = labelOf(person)
+  const problems = kind === 'add' ? [...unseenProblems(register)] : []
+  const noted = register.added.some((one) => personKey(one) === personKey(person))
+  const live = register.elections.filter((codes) => isLive(codes, kind))
+  if (kind === 'add' && noted && live.length === 0) return { elections: [], problems }
+  if (!live.some(({ record }) => takesVoterChanges(record) && (kind === 'remove' || givesCodes(record))))
+    throw new Impossible((t) => t.spares.fixed)
+  await requireAllPapers(client, register)
+  const missed = await missedPapers(client, register)
+  const own = live.filter((codes) => register.currentCode(person, codes))
+  if (kind === 'add') requireNew(register, person, own.length > 0)
+  else if (own.length === 0)
+    throw new Impossible((t) => [t.spares.noCode({ name }), ...missed.map((one) => one(t))].join(' '))
+  const numbers = own.flatMap((codes) => numberOn(codes, register.currentCode(person, codes)) ?? [])
+  const isChosen = (codes: ElectionCodes): boolean =>
+    !codes.firsts.has(personKey(person)) && (papers?.includes(codes.record.draft.uuid) ?? true)
+  const all = kind === 'add' ? live.filter(isChosen) : own
+  const begun =
+    kind === 'remove' ? undefined : numbers.find((number) => all.some((codes) => isUnusedOn(codes, number)))
+  const elections = all.filter((codes) => begun === undefined || isUnusedOn(codes, begun))
+  const [held] = numbers
+  if (elections.length === 0) return { elections, spare: held, problems }
+  // Protocol version 5 would void the ballot, and give out a code that cannot vote.
+  if (kind !== 'remove' && !all.some(({ record }) => givesCodes(record)))
+    throw new Impossible((t) => t.spares.fixed)
+  if (kind === 'add') {
+    requireSamePapers(register, elections, person, signer)
+    await requireCompatible(client, register, elections, person)
+  }
+  let { weight = 1n } = decision
+  let hasBallot = false
+  for (const codes of kind === 'add' ? [] : elections) {
+    const standing = await client.voter(codes.record.draft.uuid, register.currentCode(person, codes)!)
+    if (!standing.isOnRoll) throw new Impossible((t) => t.spares.noCode({ name }))
+    if (standing.isStruckOff) throw new Impossible((t) => t.spares.onPaper({ name }))
+    weight = standing.weight
+    hasBallot ||= standing.tracker !== undefined
+  }
+  for (const message of missed) problems.push({ code: 'missed-paper', message })
+  for (const codes of register.elections)
+    if (awaitsCount(codes.record) && !live.includes(codes) && register.currentCode(person, codes))
+      problems.push({
+        code: 'held-paper',
+        message: (t) => t.spares.onHold({ paper: oneLine(codes.record.draft.name) }),
+      })
+  if (hasBallot) problems.push({ code: 'has-ballot', message: (t) => t.spares.hasBallot })
+  if (held !== undefined)
+    problems.push({ code: 'has-spare', message: (t) => t.spares.held({ number: held }) })
+  if (kind === 'remove') return { elections, problems }
+  const fitting = register.unusedSpares.filter(
+    (one) => one.weight === weight && elections.every((codes) => isUnusedOn(codes, one.number)),
+  )
+  const spare = begun ?? bestSpare(register, fitting, person, signer)
+  // The register is another registrar's word, so the roll must confirm the weight.
+  for (const { record, spares } of elections) {
+    const entry = spare === undefined ? undefined : await client.voter(record.draft.uuid, spares.get(spare)!)
+    if (!entry?.isOnRoll || entry.weight !== weight)
+      throw new Impossible((t) => t.spares.usedUp({ weight: votesText(weight, scaleOf(register.spares)) }))
+  }
+  for (const { record } of elections.filter(({ hasOwnLetters }) => hasOwnLetters))
+    problems.push({
+      code: 'own-letters',
+      message: (t) => t.spares.ownLetters({ paper: oneLine(record.draft.name) }),
+    })
+  return { elections, spare, problems }
+}
+
+/** Whether an election has spare codes that could still vote. */
+export function givesCodes(record: ElectionRecord): boolean {
+  return provisionsOf(record).spares !== undefined && isBeforeClosing(record)
+}
+
+/** Whether the registrars can at least remove a voter. */
+export function takesVoterChanges(record: ElectionRecord): boolean {
+  return (
+    record.roll !== undefined &&
+    maxRemovals(record) > 0 &&
+    exchangeIn(record.draft.questions) === undefined &&
+    (isBeforeClosing(record) || statusOf(record) === 'closed')
+  )
+}
+
+export function unseenProblems({ unseenAdditions: count }: VoterRegister): readonly Problem[] {
+  return count > 0 ? [{ code: 'unseen-additions', message: (t) => t.spares.unseen({ count }) }] : []
+}
+
+/**
+ * Returns a warning for each ballot paper that has ended and can still get a corrected copy. That copy takes
+ * over the replacements and removals that are made before its codes, but no added voters.
+ */
+export async function missedPapers(
+  client: Pick<Client, 'election'>,
+  { elections }: VoterRegister,
+): Promise<readonly Message[]> {
+  const member = await paperOf(elections[0]?.record, client.election)
+  if (member === undefined) return []
+  const { papers } = await fetchPapers(client, member.id)
+  const warnings: Message[] = []
+  for (const { record } of papers)
+    if (canBeCopied(record)) warnings.push((t) => t.spares.missed({ paper: oneLine(record.draft.name) }))
+  return warnings
+}
+
+/** Fails for one ballot paper alone, also for its copy. It cannot see which spares the others gave out. */
+async function requireAllPapers(
+  client: Pick<Client, 'election'>,
+  { registers }: VoterRegister,
+): Promise<void> {
+  const record = registers.papers.find(({ register }) => register === registers.all)?.read.record
+  const paper = await paperOf(record, client.election)
+  if (paper !== undefined)
+    throw new Impossible((t) => t.spares.ofSeries({ name: oneLine(paper.series.name), id: paper.id }))
+}
+
+/** Fails if a new voter's papers, held or chosen, exclude each other, like those of two wards. */
+async function requireCompatible(
+  client: Pick<Client, 'election'>,
+  { registers, spares }: VoterRegister,
+  chosen: readonly ElectionCodes[],
+  person: Person,
+): Promise<void> {
+  const tag = toHex(tagOf(spares, person))
+  // A cancelled paper counts, because its copy takes over its voters.
+  const held = [...registers.papers, ...(registers.cancelled ?? [])]
+    .map(({ read }) => read)
+    .filter(({ record }) =>
+      madeChanges(record).some(
+        ({ request: { change } }) => change.kind === 'add' && toHex(change.person) === tag,
+      ),
+    )
+  const places = await Promise.all([...held, ...chosen].map(({ record }) => paperOf(record, client.election)))
+  const numbers = places.flatMap((place) => place?.number ?? [])
+  const names = places[0] ? exclusivePapers(places[0].series, numbers) : []
+  if (names.length > 0) throw new Impossible((t) => t.spares.exclusive({ papers: oneLine(names.join(', ')) }))
+}
+
+/**
+ * Fails if requests wait to add the person to other papers than the chosen ones: only the papers that both
+ * have in common would get the voter. A registrar may complete its own interrupted attempt.
+ */
+function requireSamePapers(
+  register: VoterRegister,
+  chosen: readonly ElectionCodes[],
+  person: Person,
+  signer: Signer,
+): void {
+  const tag = toHex(tagOf(register.spares, person))
+  const requests = register.elections
+    .filter((codes) => !codes.firsts.has(personKey(person)))
+    .flatMap((codes) =>
+      waitingRequests([codes.record])
+        .filter(({ request: { change } }) => change.kind === 'add' && toHex(change.person) === tag)
+        .map(({ signers }) => ({ codes, isOwn: signers.includes(registrarIndex(codes.record, signer)) })),
+    )
+  const asked = [...new Set(requests.map(({ codes }) => codes))]
+  const coversAll = asked.every((codes) => chosen.includes(codes))
+  if (coversAll && (asked.length === chosen.length || requests.every(({ isOwn }) => isOwn))) return
+  const papers = asked.map(({ record }) => oneLine(record.draft.name)).join(', ')
+  throw new Impossible((t) => t.spares.otherPapers({ name: labelOf(person), papers }))
+}
+
+function changeOn(
+  register: VoterRegister,
+  codes: ElectionCodes,
+  { kind, person }: Decision,
+  number: number,
+): VoterChange {
+  const [credential, spare] = [register.currentCode(person, codes)!, codes.spares.get(number)!]
+  if (kind === 'add') return { kind, spare, person: tagOf(register.spares, person) }
+  return kind === 'remove' ? { kind, credential } : { kind, credential, spare }
+}
+
+/**
+ * Prefers a spare that is requested for this person, then a free one. Never signs one for two people. With
+ * several papers, any request for another person bars a spare, because it could still be made on its paper.
+ */
+function bestSpare(
+  register: VoterRegister,
+  spares: readonly SpareLine[],
+  person: Person,
+  signer: Signer,
+): number | undefined {
+  const claims = register.elections.flatMap((codes) =>
+    waitingRequests([codes.record]).flatMap(({ request: { change }, signers }) => {
+      if (!('spare' in change)) return []
+      const other = register.personIn(codes, change)
+      const isSame = other !== undefined && personKey(other) === personKey(person)
+      return [
+        {
+          number: numberOn(codes, change.spare),
+          isSame,
+          bars: register.elections.length > 1 || signers.includes(registrarIndex(codes.record, signer)),
+        },
+      ]
+    }),
+  )
+  const on = (number: number): typeof claims => claims.filter((claim) => claim.number === number)
+  const allowed = spares
+    .map(({ number }) => number)
+    .filter((number) => on(number).every(({ isSame, bars }) => isSame || !bars))
+  return (
+    allowed.find((number) => on(number).some(({ isSame }) => isSame)) ??
+    allowed.find((number) => on(number).length === 0) ??
+    allowed[0]
+  )
+}
+
+/** Fails if the person may be a voter, or was one. A removed voter may have voted on paper before. */
+function requireNew({ people, added, spares }: VoterRegister, person: Person, hasCode: boolean): void {
+  const tag = toHex(tagOf(spares, person))
+  if (hasCode && added.some((one) => toHex(tagOf(spares, one)) === tag)) return
+  const known = lookalikesIn(people)(person)
+  if (known !== undefined) throw new Impossible((t) => t.spares.onList({ name: labelOf(known) }))
+}

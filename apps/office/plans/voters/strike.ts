@@ -1,0 +1,459 @@
+/**
+ * Strikes off voters who voted on paper. Voters who are already struck off are skipped, so a registrar can
+ * run the command again with a longer list or after an interruption.
+ *
+ * If the roll comes from an exchange, registers contain only tickets, and nobody knows which credential
+ * belongs to which voter. The trustees then open each struck-off ticket: they decrypt the credential that was
+ * handed in with it (`core/ledger/tickets/tickets.ts`).
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - If the register and `missing.csv` both lack a person, a line without a number can strike off that
+ *   person's namesake. A current list of voters (`--voters`) prevents this.
+ * - If the registrar has compared no register at the signing, one without a seal causes only a warning.
+ * - If a script signs a reserve's roll without its register, the maker can withhold it to prevent strikes.
+ * - Strikes that a registrar sends in many small lists slow down reports.
+ */
+
+import { asResult, type CertifiedElection } from '../../../../client/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import { exchangeIn, groupOf } from '../../../../core/election/internal.ts'
+import {
+  companionOf,
+  currentCredential,
+  type ElectionRecord,
+  hasResult,
+  isBeforeCount,
+  isDraft,
+  isRoster,
+  type Strike as List,
+  provisionsOf,
+  seatOf,
+  statusOf,
+  strikeActs,
+  type Transaction,
+  takesStrikes,
+} from '../../../../core/ledger/index.ts'
+import { isFailure, OfficeError, orFail } from '../../error.ts'
+import { PROPAGATION_MS } from '../../limits.ts'
+import type { Connection } from '../../network.ts'
+import type { Session, SigningKey } from '../../offices.ts'
+import type { Approved, Plan } from '../../plan.ts'
+import type { Problem } from '../../problem.ts'
+import { quotedNames } from '../../register/codes/compare.ts'
+import {
+  canBeExchanged,
+  fingerprintOf,
+  fixedRegisters,
+  heldExchanges,
+} from '../../register/codes/fixed-registers.ts'
+import { linesIn, readRegisterFile } from '../../register/codes/register.ts'
+import { type BallotBox, credentialIn } from '../../register/codes/voter-register.ts'
+import { takesPaperCodes } from '../../register/turnout/paper-codes.ts'
+import { type Copies, listed, type PaperVoter } from '../../register/turnout/paper-voters.ts'
+import { type Reporter, slowProgress } from '../../reporter.ts'
+import { oneLine } from '../../text.ts'
+import { DoubtfulRefusal, send } from '../../transact.ts'
+import { requireRetractable } from '../changes/retract.ts'
+import { signedAtOnce } from '../changes/send.ts'
+
+/** Maximum number of lists to send before waiting until they are final. That many take up a few blocks. */
+const LISTS_AT_ONCE = 16
+
+/** A voter's public key in one election. */
+interface Strike {
+  readonly voter: PaperVoter
+  readonly key: Uint8Array
+}
+
+/** The strikes of one election. */
+type Strikes = Readonly<Record<'credentials' | 'tickets', readonly Strike[]>>
+
+/** `content` and `records` are in the order of `elections`. */
+export interface StrikePlan extends Plan<readonly Strikes[]> {
+  readonly act: 'strike' | 'strike-retraction'
+  readonly records: readonly ElectionRecord[]
+}
+
+export function isDraftOfCopy(record: ElectionRecord): boolean {
+  return isDraft(record) && companionOf(record).corrects !== undefined
+}
+
+/** Says whether a voter's paper ballot is for a box. Undefined if no clerk has decided. */
+export function answerFor({ read, credentials }: BallotBox, copies?: Copies): Copies[string] | undefined {
+  if (!copies || !companionOf(read.record).corrects) return 'yes'
+  return copies[read.record.draft.uuid] ?? (credentials ? undefined : 'yes')
+}
+
+/** Plans to strike voters off in each box that has them and is still open. */
+export async function planStrikes(
+  connection: Pick<Connection, 'client'>,
+  boxes: readonly BallotBox[],
+  voters: readonly PaperVoter[],
+  reporter?: Reporter,
+): Promise<StrikePlan> {
+  const plan = await planLists(connection, boxes, voters, reporter)
+  if (plan.records.every(takesPaperCodes) || !voters.some((one) => one.isCode || one.citesCode)) return plan
+  throw new OfficeError(
+    'paper-code-invalid',
+    "the list has codes from voters' telephones. In an election with return codes, a cheating page could " +
+      'have made them, so nobody was struck off. Give a list with the names of the paper voters',
+  )
+}
+
+async function planLists(
+  connection: Pick<Connection, 'client'>,
+  boxes: readonly BallotBox[],
+  voters: readonly PaperVoter[],
+  reporter?: Reporter,
+): Promise<StrikePlan> {
+  const strangers = voters.filter(({ credential }) => !boxes.some((box) => credentialIn(box, credential)))
+  if (strangers.length > 0)
+    throw new OfficeError(
+      'unknown-credential',
+      `no ballot paper that takes place has ${quotedNames(strangers.map(({ name }) => name))}, ` +
+        'so nobody was struck off; take them off the list',
+    )
+  const theirs = boxes.filter(
+    (box) => !box.credentials || voters.some((one) => credentialIn(box, one.credential)),
+  )
+  const open = theirs.filter(({ read }) => isBeforeCount(read.record) && !isDraftOfCopy(read.record))
+  for (const { read } of open.length > 0 ? open : theirs) requireOpen(read.record)
+  const problems: Problem[] = []
+  for (const box of boxes) {
+    const [paper, names] = [oneLine(box.read.record.draft.name), box.unmatched?.join(', ')]
+    if (names)
+      problems.push({ code: 'people-unmatched', message: (t) => t.papers.unmatched({ paper, names }) })
+    if (!theirs.includes(box) || open.includes(box)) continue
+    if (isDraft(box.read.record))
+      problems.push({ code: 'paper-not-ready', message: (t) => t.papers.notReady({ paper }) })
+    else problems.push({ code: 'paper-closed', message: (t) => t.papers.closed({ paper }) })
+  }
+  const content = await Promise.all(open.map((box) => splitByKind(connection, box, voters, reporter)))
+  const records = open.map(({ read }) => read.record)
+  const elections = records.map(({ draft }) => draft.uuid)
+  return { act: 'strike', office: 'registrar', elections, content, problems, records }
+}
+
+/** Plans to take back this registrar's signature under the strikes of these voters. A made strike stays. */
+export async function planStrikeRetraction(
+  connection: Pick<Connection, 'client'>,
+  boxes: readonly BallotBox[],
+  voters: readonly PaperVoter[],
+  reporter?: Reporter,
+): Promise<StrikePlan> {
+  // An earlier release may have signed a strike for a paper code, which must stay retractable.
+  const plan = await planLists(connection, boxes, voters, reporter)
+  for (const record of plan.records) requireRetractable(record)
+  return { ...plan, act: 'strike-retraction' }
+}
+
+/** The outcome in one election. */
+export interface Struck {
+  /** Number of sent lists that named at least one new voter. */
+  readonly lists: number
+  readonly record: ElectionRecord
+  /** The voters who are on no roll. All other voters are struck off. */
+  readonly leftOut: readonly LeftOut[]
+}
+
+interface LeftOut extends Strike {
+  readonly code: 'unknown-credential' | 'unknown-ticket'
+}
+
+/** Signs or retracts the strikes of each election, and waits until they are final. */
+export async function signStrikes(plan: Approved<StrikePlan>, session: Session): Promise<readonly Struck[]> {
+  const struck: Struck[] = []
+  for (const [i, strikes] of plan.content.entries())
+    struck.push(await strikeOff(session, plan.records[i]!, strikes, plan.act === 'strike-retraction'))
+  return struck
+}
+
+/** Fails if any voter could not be struck off. The error names the voters. */
+export function requireAllStruck(struck: readonly Struck[]): void {
+  const leftOut = struck.flatMap((one) => one.leftOut)
+  const [first] = leftOut
+  if (first === undefined) return
+  const faults = leftOut.map(({ voter: { name, credential }, code }) =>
+    code === 'unknown-ticket'
+      ? `"${name}" is not on the roll of this election or of its exchanges; ` +
+        'is this the register of an exchange that was held?'
+      : `"${name}" is not on the roll of this election: ` +
+        `the credential ${toHex(credential)} is not on the roll`,
+  )
+  throw new OfficeError(
+    first.code,
+    `${listed([...new Set(faults)])}. You have struck off all other voters of the list`,
+  )
+}
+
+const STRIKE_ADVICE =
+  'so no voter was struck off. Give that register. If you know why this one differs, add --despite-register'
+
+/**
+ * Fails unless every register is one that the registrar used when signing the roll. If no fingerprint was
+ * saved at that time, or if `despiteRegister` is set, skips the check and returns a warning.
+ */
+export async function checkRegisters(
+  { client }: Pick<Connection, 'client'>,
+  election: CertifiedElection,
+  registrar: SigningKey,
+  {
+    key,
+    register: files = [],
+    despiteRegister = false,
+  }: { readonly key: string; readonly register?: readonly string[]; readonly despiteRegister?: boolean },
+  advice: string = STRIKE_ADVICE,
+): Promise<readonly string[]> {
+  if (files.length === 0) return []
+  const { record } = election
+  const exchanges = heldExchanges(await client.exchanges(election))
+  // If the roll comes from exchanges, accept only the exchanges' registers. The shuffle hides who has which
+  // credential, so a register for the roll itself must be forged, even if its fingerprint was saved.
+  const isExchanged = canBeExchanged(exchanges, record.roll?.voters ?? 0)
+  const fixed = await fixedRegisters(key, isExchanged ? exchanges : [record])
+  if (fixed.size === 0 || despiteRegister)
+    return [
+      'NOT CHECKED: whether this is the register from the time when the roll was signed. ' +
+        'Use only a register that you made, or have kept since then. ' +
+        'With a newer one, its maker chooses whose ballots are taken out.',
+    ]
+  for (const file of files)
+    if (!fixed.has(fingerprintOf(linesIn(await readRegisterFile(record.draft.uuid, file)), registrar)))
+      throw new OfficeError(
+        'register-differs',
+        `${file} is not the register that you compared when you signed the roll, ${advice}`,
+      )
+  return []
+}
+
+/**
+ * Splits the voters into those with a credential on the election's roll and those with a ticket for an
+ * exchange. If a voter has several tickets, uses the ticket for the exchange that took place.
+ */
+async function splitByKind(
+  { client }: Pick<Connection, 'client'>,
+  box: BallotBox,
+  voters: readonly PaperVoter[],
+  reporter: Pick<Reporter, 'progress'> = { progress: () => {} },
+): Promise<Strikes> {
+  const { read: election } = box
+  const exchanges = await client.exchanges(election)
+  const { uuid } = election.record.draft
+  const held = heldExchanges(exchanges).filter(hasResult)
+  const isExchanged = canBeExchanged(heldExchanges(exchanges), election.record.roll?.voters ?? 0)
+  const tell = slowProgress(reporter)
+  const [credentials, tickets]: [Strike[], Strike[]] = [[], []]
+  for (const [i, voter] of voters.entries()) {
+    const { name, others = [], isCode } = voter
+    const first = credentialIn(box, voter.credential)
+    if (first === undefined || answerFor(box, voter.copies) !== 'yes') continue
+    // A scanned code is always a credential, even if the same public key is also another voter's ticket.
+    if (isCode || box.credentials || exchanges.length + others.length === 0) {
+      credentials.push({ voter, key: first })
+      continue
+    }
+    const onRollOf = async (where: string): Promise<Uint8Array | undefined> => {
+      for (const credential of [first, ...others])
+        if ((await client.voter(where, credential)).isOnRoll) return credential
+      return undefined
+    }
+    // After an exchange, the register maps a name to a ticket, not to a credential. So search the election's
+    // roll only if the file has a bare public key instead of a name.
+    const credential = isExchanged && name !== toHex(first) ? undefined : await onRollOf(uuid)
+    // A bare public key can be both this voter's ticket and a credential that another voter handed in. In
+    // that case, strike it off both as a ticket and as a credential.
+    let ticket: Uint8Array | undefined
+    if (credential !== undefined || others.length > 0)
+      for (const { draft } of held) ticket ??= await onRollOf(draft.uuid)
+    if (credential !== undefined || exchanges.length === 0)
+      credentials.push({ voter, key: credential ?? first })
+    if (ticket !== undefined || (credential === undefined && exchanges.length > 0))
+      tickets.push({ voter, key: ticket ?? first })
+    tell(() => `${i + 1} of ${voters.length} voters looked up`)
+  }
+  return { credentials, tickets }
+}
+
+/** Fails unless voters can be struck off now. */
+function requireOpen(record: ElectionRecord): void {
+  const { draft } = record
+  if (isRoster(record))
+    throw new OfficeError(
+      'refused',
+      'a meeting has no votes on paper: a member who is struck off its roster could still vote on every ' +
+        "motion. To revoke a member's code, use psephos change remove",
+    )
+  if (provisionsOf(record).paper === false)
+    throw new OfficeError(
+      'refused',
+      `the draft of election ${draft.uuid} says that there are no paper ballots`,
+    )
+  if (takesStrikes(record)) return
+  throw new OfficeError(
+    'wrong-phase',
+    isDraft(record)
+      ? `election ${draft.uuid} is not ready; strike off voters once it has its key and its roll`
+      : `election ${draft.uuid} has the status ${statusOf(record)}; ` +
+          'voters can only be struck off before the count begins',
+  )
+}
+
+/** Packs credentials and tickets into lists of paper voters, sends them, and waits until they are final. */
+async function strikeOff(
+  session: Session,
+  planned: ElectionRecord,
+  { credentials, tickets }: Strikes,
+  isRetraction: boolean,
+): Promise<Struck> {
+  const { publicKey } = session.key
+  const { uuid } = planned.draft
+  let read = await session.client.election(uuid)
+  const before = read.record
+  const seat = seatOf(before, publicKey)
+  const listsIn = ({ paper, tickets }: ElectionRecord): number =>
+    (paper?.lists[seat] ?? 0) + (tickets?.lists[seat] ?? 0)
+  const keysOf = (strikes: readonly Strike[]): readonly Uint8Array[] => [
+    ...new Map(strikes.map(({ key }) => [toHex(key), key])).values(),
+  ]
+  const removed = credentials.filter(({ key }) => currentCredential(before, key) === undefined)
+  const lists = [
+    ...strikeActs(before, publicKey, 'strike', keysOf(credentials.filter((one) => !removed.includes(one)))),
+    ...strikeActs(before, publicKey, 'ticketStrike', keysOf(tickets)),
+  ]
+  const leftOut: LeftOut[] = removed.map((one) => ({ ...one, code: 'unknown-credential' }))
+  let sent = 0
+  let pending: Transaction[] = []
+  let doubt: DoubtfulRefusal | undefined
+  // Peers cannot prove which voters a registrar has already listed. So `already-struck` could be a lie unless
+  // most peers say it. Send the remaining lists anyway, and throw the doubtful refusal at the end.
+  const noteDoubt = (error: unknown): Awaited<ReturnType<typeof sendKnown>> => {
+    if (!(error instanceof DoubtfulRefusal && error.code === 'already-struck')) throw error
+    doubt = error
+    return { taken: [], unknown: [] }
+  }
+  const sign = (list: List): Transaction => {
+    const step = read.record.requests?.strikeSteps[seat] ?? 0
+    return signedAtOnce(session, read, { ...list, step }, isRetraction)
+  }
+  for (const [i, list] of lists.entries()) {
+    const { taken, unknown } = await sendKnown(session, uuid, list, sign).catch(noteDoubt)
+    sent += taken.length
+    pending.push(...taken)
+    const code = list.kind === 'strike' ? 'unknown-credential' : 'unknown-ticket'
+    const missed = new Set(unknown.map(toHex))
+    for (const one of list.kind === 'strike' ? credentials : tickets)
+      if (missed.has(toHex(one.key))) leftOut.push({ ...one, code })
+    // Each retraction advances the step that the next list must name.
+    if (!isRetraction && (i + 1) % LISTS_AT_ONCE !== 0 && i + 1 < lists.length) continue
+    read = await waitForLists(session, uuid, pending, (now) => listsIn(now) >= listsIn(before) + sent)
+    pending = []
+    session.reporter.progress(`list ${i + 1} of ${lists.length} is final`)
+  }
+  if (doubt !== undefined) throw doubt
+  return { record: read.record, lists: sent, leftOut }
+}
+
+const UNKNOWN: readonly string[] = ['unknown-credential', 'unknown-ticket', 'strike-invalid']
+
+/** Sends a list of paper voters. If it is refused because some are on no roll, resends it without them. */
+async function sendKnown(
+  session: Session,
+  uuid: string,
+  list: List,
+  sign: (list: List) => Transaction,
+): Promise<{ readonly taken: readonly Transaction[]; readonly unknown: readonly Uint8Array[] }> {
+  try {
+    return { taken: await sendList(session, sign(list)), unknown: [] }
+  } catch (error) {
+    if (!(isFailure(error) && UNKNOWN.includes(error.code))) throw error
+  }
+  const { client } = session
+  const held = heldExchanges(await client.exchanges(await client.election(uuid))).filter(hasResult)
+  const [known, unknown]: [Uint8Array[], Uint8Array[]] = [[], []]
+  for (const key of list.voters) {
+    const places = list.kind === 'strike' ? [uuid] : exchangesFor(key, held)
+    let isOnRoll = false
+    for (const place of places) isOnRoll ||= await isOfVoter(session, place, key)
+    const kind = isOnRoll ? known : unknown
+    kind.push(key)
+  }
+  return { taken: known.length > 0 ? await sendList(session, sign({ ...list, voters: known })) : [], unknown }
+}
+
+/** Returns the exchanges for the group that a ticket belongs to. The ledger searches only these for it. */
+function exchangesFor(ticket: Uint8Array, held: readonly ElectionRecord[]): readonly string[] {
+  return held.flatMap(({ draft }) => {
+    const stated = exchangeIn(draft.questions)
+    return stated !== undefined && groupOf(ticket, stated.groups) === stated.group ? [draft.uuid] : []
+  })
+}
+
+/** Sends a list, and returns it. Returns none if it changes the strike of no voter. */
+async function sendList(session: Session, list: Transaction): Promise<readonly Transaction[]> {
+  try {
+    await send(session, [list])
+    return [list]
+  } catch (error) {
+    if (!isFailure(error)) throw error
+    if (error.code === 'already-struck' && !(error instanceof DoubtfulRefusal)) return []
+    if (error.code !== 'wrong-version') throw error
+    throw new OfficeError(
+      error.code,
+      'the network does not know tickets yet: its validators must decide on protocol version 3 (psephos ' +
+        'governance propose upgrade). Until then, only voters who bring their credential can vote on paper',
+      error,
+    )
+  }
+}
+
+/** Whether a voter has or had this credential. Unused spares and removed voters do not count. */
+async function isOfVoter(
+  { client }: Pick<Connection, 'client'>,
+  uuid: string,
+  key: Uint8Array,
+): Promise<boolean> {
+  const { isOnRoll, whyInvalid } = await client.status(uuid, key)
+  if (whyInvalid !== 'replace' && whyInvalid !== 'proxy') return isOnRoll
+  return currentCredential((await client.election(uuid)).record, key) !== undefined
+}
+
+/**
+ * Waits until `isDone` returns true for the election's record, or until most peers say that all voters in the
+ * lists are already struck off.
+ *
+ * The second condition is needed because peers can accept a list that never becomes final. That happens if
+ * other registrars have sent lists with the same tickets, and their lists become final first.
+ */
+async function waitForLists(
+  { client, timeoutS }: Session,
+  uuid: string,
+  lists: readonly Transaction[],
+  isDone: (record: ElectionRecord) => boolean,
+): Promise<CertifiedElection> {
+  const until = performance.now() + timeoutS * 1000
+  for (;;) {
+    const left = Math.max(0, Math.ceil(until - performance.now()))
+    const read = await asResult(client.waitFor(uuid, isDone, Math.min(left, PROPAGATION_MS)))
+    if (read.ok || read.error.code !== 'not-final-in-time') return orFail(read)
+    if (await areNeedless({ client }, lists)) return client.election(uuid)
+    if (performance.now() >= until)
+      throw new OfficeError(
+        read.error.code,
+        `the lists of voters are not final after ${timeoutS} seconds; repeat the command`,
+      )
+  }
+}
+
+/**
+ * Whether all voters in the lists are already struck off. The function finds out by resending the lists. It
+ * stops at the first list that the peers do not reject with `already-struck`.
+ */
+async function areNeedless(
+  connection: Pick<Connection, 'client'>,
+  lists: readonly Transaction[],
+): Promise<boolean> {
+  const isKnown = (error: unknown): boolean =>
+    isFailure(error, 'already-struck') && !(error instanceof DoubtfulRefusal)
+  for (const list of lists) if (!(await send(connection, [list]).then(() => false, isKnown))) return false
+  return true
+}

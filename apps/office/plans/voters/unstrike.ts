@@ -1,0 +1,60 @@
+/** Plans to take back strikes that enough registrars have signed. `signChange` signs the plan. */
+
+import { reconciliationOf } from '../../../../client/index.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import {
+  applies,
+  type ElectionRecord,
+  firstCredential,
+  takesStrikes,
+  type Unstrike,
+  unstrikeAct,
+} from '../../../../core/ledger/index.ts'
+import { Impossible } from '../../impossible.ts'
+import type { Connection } from '../../network.ts'
+import { quotedNames } from '../../register/codes/compare.ts'
+import type { BallotBox } from '../../register/codes/voter-register.ts'
+import { struckKeys } from '../../register/turnout/double-votes.ts'
+import type { PaperVoter } from '../../register/turnout/paper-voters.ts'
+import { type ChangePlan, changePlan } from '../changes/plan.ts'
+import { planRequests, type Signer } from '../changes/requests.ts'
+import { planStrikeRetraction } from './strike.ts'
+
+export type UnstrikePlan = ChangePlan<Unstrike>
+
+/** Whether an election has strikes that its registrars can take back now. */
+export function takesUnstrikes(record: ElectionRecord): boolean {
+  return applies('reconciliation', record) && takesStrikes(record) && reconciliationOf(record).struckOff > 0
+}
+
+/**
+ * Plans a request for each box in which some of these voters are struck off. Fails if a voter is struck off
+ * in none. Without `reason`, it joins the waiting requests for exactly the same voters.
+ */
+export async function planUnstrike(
+  connection: Pick<Connection, 'client'>,
+  boxes: readonly BallotBox[],
+  voters: readonly PaperVoter[],
+  signer: Signer,
+  { reason, now }: { readonly reason?: string | undefined; readonly now?: number } = {},
+): Promise<UnstrikePlan> {
+  const { records, content, problems } = await planStrikeRetraction(connection, boxes, voters)
+  const found = new Set<PaperVoter>()
+  const wishes = []
+  for (const [i, record] of records.entries()) {
+    const struck = await struckKeys(connection.client, record.draft.uuid)
+    const keysOf = (kind: 'credentials' | 'tickets'): readonly Uint8Array[] => {
+      const own = content[i]![kind].map(({ voter, key }) => ({
+        voter,
+        key: kind === 'tickets' ? key : firstCredential(record, key),
+      })).filter(({ key }) => struck[kind].has(toHex(key)))
+      for (const { voter } of own) found.add(voter)
+      return [...new Map(own.map(({ key }) => [toHex(key), key])).values()]
+    }
+    const change = unstrikeAct(record, keysOf('credentials'), keysOf('tickets'))
+    if (change.voters.length + change.tickets.length > 0) wishes.push({ record, change })
+  }
+  const names = voters.filter((voter) => !found.has(voter)).map(({ name }) => name)
+  if (names.length > 0) throw new Impossible((t) => t.ending.notStruck({ names: quotedNames(names) }))
+  return { ...changePlan(wishes.flatMap((wish) => planRequests([wish], reason, signer, now))), problems }
+}

@@ -1,0 +1,67 @@
+/** Defines the tasks of an audit's threads, and divides the ballots among the threads. */
+import {
+  BALLOTS_AT_ONCE,
+  BALLOTS_WITH_HINTS,
+  type BadCredential,
+  type BallotsSeen,
+  type BallotWork,
+  ballotCount,
+  type FilePlace,
+} from '../../../../core/election/audit/index.ts'
+import type { SharedArchive, SharedFile } from './file-source.ts'
+
+export interface AuditTask {
+  readonly archive: SharedArchive
+  readonly work: Omit<BallotWork, 'archive'>
+  /**
+   * A counter in shared memory. It holds the number of ballot batches that the threads have claimed so far.
+   */
+  readonly taken: Int32Array
+  /** A file of hints that make the audit faster. */
+  readonly hints?: SharedFile | undefined
+}
+
+/** The hints for the ballots with the indexes `from` to `to - 1`. */
+export interface MadeHints {
+  readonly from: number
+  readonly to: number
+  readonly hints: Uint8Array
+}
+
+/** The task of checking the credentials on an archive's roll. Each thread checks a part of the roll. */
+export interface RollTask {
+  readonly archive: SharedArchive
+  readonly place: FilePlace
+  /** The index of this thread, from 0, and the number of threads. */
+  readonly share: number
+  readonly of: number
+}
+
+/**
+ * A message to a worker thread. A thread might first get a part of the roll to check. Its last task is always
+ * to process ballots, and then it exits.
+ */
+export type Order =
+  | { readonly kind: 'roll'; readonly task: RollTask }
+  | { readonly kind: 'ballots' | 'hints'; readonly task: AuditTask }
+
+/** A thread's answer to an order. */
+export interface Answer {
+  readonly kind: Order['kind']
+  readonly found: BadCredential | undefined | BallotsSeen | MadeHints
+}
+
+/**
+ * Claims the next unclaimed batch of ballots, from index `from` to `to - 1`. Returns undefined if no batch is
+ * left.
+ */
+export function nextBallots({
+  work,
+  taken,
+  hints,
+}: Pick<AuditTask, 'work' | 'taken' | 'hints'>): readonly [from: number, to: number] | undefined {
+  const ballots = ballotCount(work)
+  const some = hints === undefined ? BALLOTS_AT_ONCE : BALLOTS_WITH_HINTS
+  const from = Atomics.add(taken, 0, 1) * some
+  return from < ballots ? [from, Math.min(from + some, ballots)] : undefined
+}

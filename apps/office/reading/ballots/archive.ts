@@ -1,0 +1,126 @@
+/**
+ * Reads the ballots of a ranked or graded question from the result in a Belenios archive. It does not verify
+ * them; `psephos audit` does.
+ */
+
+import { fromUtf8, jsonOf, ok, type Result, refuse, toHex } from '../../../../core/base/index.ts'
+import {
+  archiveDirectory,
+  isNamedByItsHash,
+  parseEvent,
+  parseSetup,
+} from '../../../../core/election/index.ts'
+import {
+  type AnyElection,
+  exchangeIn,
+  isNumbers,
+  type NumbersQuestion,
+  parseAnyElection,
+  statedMethod,
+} from '../../../../core/election/internal.ts'
+import { oneLine } from '../../text.ts'
+import { KINDS } from './kinds.ts'
+import { rowsOf } from './plain-lists.ts'
+import type { Rankings, RankingsRefusal } from './rankings.ts'
+
+/** Whether these bytes begin like a Belenios archive. */
+export function isArchive(bytes: Uint8Array): boolean {
+  return fromUtf8(bytes.subarray(0, 9)) === 'BELENIOS\0'
+}
+
+interface Ranked {
+  readonly number: number
+  readonly question: NumbersQuestion
+  readonly rows: unknown
+  readonly election: AnyElection
+}
+
+/**
+ * Reads the votes for the question with this `number`, counted from 1. `number` may be undefined if only one
+ * question is ranked or graded.
+ */
+export function readArchivedRankings(
+  bytes: Uint8Array,
+  number: number | undefined,
+): Result<Rankings, RankingsRefusal> {
+  const questions = questionsIn(bytes)
+  if (!questions.ok) return questions
+  const [question, ...others] = questions.value.filter((one) => number === undefined || one.number === number)
+  const known = questions.value.map((one) => `${one.number} "${oneLine(one.question.question)}"`).join(', ')
+  if (question === undefined || others.length > 0)
+    return refuse(
+      'rankings-invalid',
+      known === ''
+        ? 'voters ranked or graded nothing in this election; psephos audit shows its result'
+        : `these questions are ranked or graded: ${known}; choose one with --question`,
+    )
+  const { question: asked, rows } = question
+  const { answers } = asked
+  const isEmpty = Array.isArray(rows) && rows.length === 0
+  const ballots = isEmpty ? [] : rowsOf(rows)
+  if (ballots === undefined || ballots.some((ballot) => ballot.length !== answers.length))
+    return refuse('rankings-invalid', `the result of question ${question.number} is malformed`)
+  const stated = statedMethod(asked)
+  const grades = gradesIn(asked)
+  return ok({
+    title: asked.question,
+    answers,
+    ballots,
+    ...(stated?.settings.seats !== undefined && { seats: stated.settings.seats }),
+    ...(grades !== undefined && { grades }),
+    ...(stated !== undefined && {
+      method: stated.method,
+      settings: stated.settings,
+      kind: KINDS[stated.method],
+    }),
+    archived: { ...question.election, index: question.number - 1 },
+    account: [
+      'the electronic ballots that the archive states; psephos audit proves them',
+      ...(stated?.hasLot ? ['without the lot that decides a tie; give its order with --tie-order'] : []),
+    ],
+  })
+}
+
+/**
+ * Returns the names of a question's grades. They are found as the only array of strings in the question's
+ * `extra` field.
+ */
+function gradesIn({ extra }: NumbersQuestion): readonly string[] | undefined {
+  return Object.values(Object(jsonOf(extra ?? ''))).find(isTexts)
+}
+
+function isTexts(value: unknown): value is readonly string[] {
+  return Array.isArray(value) && value.length > 0 && value.every((one) => typeof one === 'string')
+}
+
+function questionsIn(bytes: Uint8Array): Result<readonly Ranked[], RankingsRefusal> {
+  const directory = archiveDirectory(bytes)
+  if (!directory.ok) return directory
+  const { files } = directory.value
+  const textOf = (hash: Uint8Array | undefined): string => {
+    const name = hash === undefined ? '' : toHex(hash)
+    const file = files.find((one) => one.kind === 'data' && one.hash === name && isNamedByItsHash(one))
+    return (file && fromUtf8(file.content)) ?? ''
+  }
+  const payloadOf = (type: string): string => {
+    for (const file of files) {
+      const event = file.kind === 'event' ? parseEvent(fromUtf8(file.content) ?? '') : undefined
+      if (event?.ok && event.value.type === type) return textOf(event.value.payload)
+    }
+    return ''
+  }
+  const result = payloadOf('Result')
+  if (result === '') return refuse('rankings-invalid', 'this election has no result yet')
+  const setup = parseSetup(payloadOf('Setup'))
+  const election = setup.ok ? parseAnyElection(textOf(setup.value.election)) : setup
+  const rows = (jsonOf(result) as { result?: unknown } | undefined)?.result
+  if (!election.ok || !Array.isArray(rows))
+    return refuse('rankings-invalid', 'the archive is malformed; psephos audit says where')
+  if (exchangeIn(election.value.questions) !== undefined)
+    return refuse('rankings-invalid', 'this is an exchange of credentials, in which nobody ranked anything')
+  return ok(
+    election.value.questions.flatMap((question, i) =>
+      isNumbers(question) ? [{ number: i + 1, question, rows: rows[i], election: election.value }] : [],
+    ),
+  )
+}

@@ -1,0 +1,154 @@
+/**
+ * Reads the BLT file format, which programs for the single transferable vote use (I. Hill, B. Wichmann and D.
+ * Woodall, "Algorithm 123", 1987). Also supports the extensions of OpenSTV, OpaVote and Scotland's councils:
+ * equal ranks (`2=3`), skipped ranks (`-`), ids of ballots, comments, and names without quotation marks. The
+ * separators that a spreadsheet program adds are ignored.
+ *
+ *     4 2              4 answers, 2 seats
+ *     -3               answer 3 has withdrawn
+ *     12 1 4 2 0       12 ballots rank answer 1 first, then 4, then 2
+ *     0                the end of the ballots
+ *     "Ann"            the names of the answers, then the title
+ */
+
+import { listText } from '../../terminal/figures.ts'
+import { count } from '../../text.ts'
+import {
+  ballotsOf,
+  checkSize,
+  fault,
+  type Line,
+  linesOf,
+  lineText,
+  numbered,
+  quote,
+  type RankedLine,
+  type Rankings,
+  someOf,
+} from './rankings.ts'
+
+/** Matches the line that ends the ballots. */
+const END = /^[ \t]*0[ \t,;]*(?:#|$)/m
+
+/** Whether a text begins with two numbers. If a separator divides them, a line must also have only a zero. */
+export function isBlt(text: string): boolean {
+  const [first = ''] = /^(?![^\S\n]*(?:#|$)).+$/m.exec(text) ?? []
+  if (!/^\d+ \d+$/.test(wordsOf(first).join(' '))) return false
+  return /\d[^\S\t]+\d/.test(first) || END.test(text)
+}
+
+/** Reads a BLT file. A fault names the line. */
+export function bltRankings(text: string): Rankings {
+  const [head, ...lines] = linesOf(text.replace(/^# ALTERNATIVE NAME \d+:/gm, '')).filter(
+    (one) => !/^#|^[\s,;]*$/.test(one.text),
+  )
+  const [size = 0, seats = 0] = wordsOf(head?.text ?? '').map(Number)
+  checkSize(size)
+  if (seats < 1 || seats > size) fault(`line ${head!.line}: ${size} answers cannot fill ${seats} seats`)
+  const end = lines.map((one) => END.test(one.text)).lastIndexOf(true)
+  if (end === -1) fault('the line with only a 0, which ends the ballots, is missing; is the file complete?')
+  const start = lines.findIndex((one) => !/^-\d/.test(one.text))
+  const { entries, joined } = entriesOf(lines.slice(start, end), size)
+  const names = namesOf(lines.slice(end + 1), size)
+  const answers = numbered(size).map((number, i) => names[i]?.text || number)
+  const title = names[size]?.text
+  const withdrawn = lines
+    .slice(0, start)
+    .flatMap(({ line, text }) => wordsOf(text).map((word) => answerOf(negated(word), size, line)))
+  return {
+    ...ballotsOf(entries, answers),
+    ...(title !== undefined && { title }),
+    kind: 'places',
+    isUnnamed: names.length === 0,
+    seats,
+    withdrawn,
+    account: [`a BLT file with the answers ${listText(answers)}`],
+    leftOut: names.slice(size + 1).map(lineText),
+    warnings: [
+      ...(joined.length === 0
+        ? []
+        : [`no 0 ends line ${someOf(joined)}, so its ballot goes on in the next line`]),
+      ...(names.length === size ? [`it has no title, so ${quote(answers.at(-1)!)} counts as an answer`] : []),
+    ],
+  }
+}
+
+/** Returns the words of a line of numbers, without a ballot's id and a comment. */
+function wordsOf(text: string): readonly string[] {
+  const bare = text.replace(/^\([^)]*\)|#.*/g, '').replace(/ ?= ?/g, '=')
+  // Between blanks, a comma inside a word belongs to a number such as 1,5.
+  const words = /[^\s,;] +\d/.test(bare) ? bare.split(/\s|[,;"](?!\d)|^"/) : bare.split(/[\s,;"]/)
+  return words.filter((word) => word !== '')
+}
+
+function negated(word: string): string {
+  return word.startsWith('-') ? word.slice(1) : `-${word}`
+}
+
+function answerOf(word: string, size: number, line: number): number {
+  if (/^\d+$/.test(word) && Number(word) >= 1 && Number(word) <= size) return Number(word) - 1
+  return fault(`line ${line}: ${quote(word)} is not the number of an answer; there are ${size}`)
+}
+
+/** Reads the ballots. Each ends at its 0, or with its line if the file has no such zeros at all. */
+function entriesOf(
+  lines: readonly Line[],
+  size: number,
+): { readonly entries: readonly RankedLine[]; readonly joined: readonly number[] } {
+  const hasZeros = lines.some(({ text }) => wordsOf(text).at(-1) === '0')
+  const entries: RankedLine[] = []
+  const joined = new Set<number>()
+  let open: { line: number; count: number; places: (readonly number[])[] } | undefined
+  for (const { line, text } of lines) {
+    const words = wordsOf(text)
+    if (!hasZeros) open = undefined
+    if (open === undefined && words.join() === '0') fault(`line ${line} ends the ballots, but more follow`)
+    for (const word of words) {
+      if (open === undefined) {
+        if (!/^\d{1,9}(?:\.00?)?$/.test(word))
+          fault(`line ${line}: ${quote(word)} is not a number of ballots`)
+        open = { line, count: Number(word), places: [] }
+        entries.push(open)
+      } else if (word === '0') open = undefined
+      else {
+        const place = word === '-' ? [] : word.split('=').map((one) => answerOf(one, size, line))
+        if (open.line !== line) {
+          joined.add(open.line)
+          if (place.some((answer) => open!.places.some((earlier) => earlier.includes(answer))))
+            fault(`line ${open.line}: the 0 at the end of the ballot is missing`)
+        }
+        open.places.push(place)
+      }
+    }
+    if (hasZeros && open?.line === line && words.includes('0'))
+      fault(`line ${line}: there are numbers after the 0 that ends the ballot`)
+  }
+  return { entries, joined: [...joined] }
+}
+
+const QUOTED = /"(?:[^"]|"")*"/g
+
+/**
+ * Returns the names of the answers, the title and any further texts. Names in quotation marks can share a
+ * line. But Scotland's councils write a line for each answer, with its name and party in quotation marks.
+ */
+function namesOf(lines: readonly Line[], size: number): readonly Line[] {
+  const parted = lines.map(({ line, text }) => partsOf(text).map((part) => ({ line, text: part })))
+  const parts = parted.flat()
+  if (parts.length > 0 && parts.length < size)
+    fault(`it has ${size} answers, but only ${count(parts.length, 'name')}; write each name on a line`)
+  if (parts.length <= size + 1 || parts.length === lines.length) return parts
+  if (lines.length < size || parted[0]!.length >= size + Number(parted[1]?.length === size))
+    fault(`it has ${size} answers, but ${parts.length} names; write each name on a line, and then the title`)
+  return parted.map((some) => ({ ...some[0]!, text: some.flatMap(({ text }) => text || []).join(', ') }))
+}
+
+/** Returns the quoted texts of a line, or else the whole line, without a comment. */
+function partsOf(line: string): readonly string[] {
+  const straight = line.includes('"') ? line : line.replace(/[“”„]/g, '"')
+  const masked = straight.replace(QUOTED, (name) => '"'.repeat(name.length))
+  const comment = masked.search(/(?<="\s*)#|\s#(?!\d)/)
+  const text = straight.slice(0, comment === -1 ? undefined : comment).replace(/(?<![\s,;])[\s,;]+$/, '')
+  const isQuoted = /^[\s,;]*$/.test(text.replace(QUOTED, ''))
+  return ((isQuoted && text.match(QUOTED)) || [text]).map((part) => part.replaceAll('"', '').trim())
+}

@@ -1,0 +1,115 @@
+/** Counts the rankings, grades or points in one or more files. */
+import { type Counted, mistakesOf } from '../../../../client/counting/index.ts'
+import { type Ballot, countBallots } from '../../../../core/election/counting/index.ts'
+import { ofFile, orFail, usageError } from '../../error.ts'
+import { numberIn } from './cells.ts'
+import { KINDS } from './kinds.ts'
+import { type KnownBallots, prepared } from './known.ts'
+import { type LoadedFile, loadFiles } from './load-files.ts'
+import { checkSize, refusing } from './rankings.ts'
+import { type CountOptions, type CountPlan, planOf } from './settings.ts'
+
+export interface CountedFile extends KnownBallots {
+  readonly file: string
+}
+
+/** A count. In `outcome.invalid`, the indexes beyond `ballots` stand for the files' spoiled ballots. */
+export interface FileCount extends Counted {
+  readonly title?: string
+  readonly files: readonly CountedFile[]
+  /** The ballots of all files, in the order of `files`. */
+  readonly ballots: readonly Ballot[]
+}
+
+/** Counts the ballots of files together. Each file of the result says how it was read. */
+export async function countFiles(paths: readonly string[], options: CountOptions): Promise<FileCount> {
+  const read = await loadFiles(paths, options)
+  const plan = planOf(read, options)
+  const { method, answers, grades, settings } = plan
+  const { mistakes, most, withdrawn = [] } = settings
+  const known = {
+    ...options,
+    method,
+    answers,
+    grades,
+    withdrawn,
+    ...(mistakes !== undefined && { mistakes }),
+    ...(most !== undefined && { points: most }),
+  }
+  const unused = unusedOptions(read, plan, options)
+  const files = read.map((one, i) => {
+    const { seats = settings.seats } = one
+    const note =
+      seats === settings.seats ? [] : [`seats: the file states ${seats}, this count has ${settings.seats}`]
+    const warnings = [...(i === 0 ? unused : []), ...(one.warnings ?? [])]
+    const ballots = refusing(() => prepared({ ...one, account: [...one.account, ...note], warnings }, known))
+    return { ...ofFile(one.file, ballots), file: one.file }
+  })
+  const ballots = files.flatMap((file) => file.ballots)
+  orFail(refusing(() => checkSize(answers.length, ballots.length)))
+  const outcome = countBallots(method, ballots, settings)
+  const spoiled = files.flatMap((file) => file.spoiled).map((_, i) => ballots.length + i)
+  const { title } = files[0]!
+  return {
+    ...plan,
+    ...(title !== undefined && { title }),
+    files,
+    ballots,
+    outcome: { ...outcome, invalid: [...outcome.invalid, ...spoiled] },
+  }
+}
+
+/** Returns the number of ballots in a file, valid or not. */
+export function sizeOf({ ballots, spoiled }: CountedFile): number {
+  return ballots.length + spoiled.length
+}
+
+/** Returns a warning for each option that the count ignores. Refuses `--marks` if it means other marks. */
+function unusedOptions(
+  files: readonly LoadedFile[],
+  { method }: CountPlan,
+  options: CountOptions,
+): readonly string[] {
+  const { marks, grades, points, ties, question, answers, sheet, encoding, noneWithdrawn } = options
+  const none = (test: (file: LoadedFile) => unknown): boolean => !files.some(test)
+  const hasNoGrades = none(({ kind }) => kind === 'grades')
+  if (marks !== undefined && hasNoGrades) refuseOtherMarks(files, marks, grades)
+  const ignoresGrades = KINDS[method] !== 'grades' && none(({ table, kind }) => table && !kind)
+  const reasons = {
+    '--marks': marks && hasNoGrades && 'no file has grades in words',
+    '--grades': grades && hasNoGrades && ignoresGrades && 'no file has grades',
+    '--points': points && KINDS[method] !== 'points' && `${method} counts no points`,
+    '--ties':
+      method === 'scottish-stv'
+        ? ties === 'order' && 'scottish-stv always looks at earlier rounds first'
+        : ties === 'earlier-rounds' && !mistakesOf(method) && `${method} has no rounds`,
+    '--question': question && none(({ archived }) => archived) && 'no file is an archive',
+    '--answers':
+      answers &&
+      none(({ archived }) => !archived) &&
+      'an archive names its answers; to omit one, give --withdraw',
+    '--sheet': sheet && none(({ isWorkbook }) => isWorkbook) && 'no file is a workbook',
+    '--encoding':
+      encoding && none(({ isWorkbook, archived }) => !isWorkbook && !archived) && 'no file is a text',
+    '--none-withdrawn':
+      noneWithdrawn && !none(({ withdrawn }) => withdrawn?.length) && 'a file itself withdraws an answer',
+  }
+  return Object.entries(reasons).flatMap(([flag, reason]) =>
+    reason ? `${flag} is not used, because ${reason}` : [],
+  )
+}
+
+/** Refuses marks that differ from those of a file without grades, in which "Yes", "x" and 1 are the marks. */
+function refuseOtherMarks(
+  files: readonly LoadedFile[],
+  marks: readonly string[],
+  grades?: readonly string[],
+): void {
+  const numbers = new Set(marks.flatMap((mark) => numberIn(mark, grades) ?? []))
+  const isOther = (number: number): boolean => number !== 1 && numbers.has(number)
+  if (!numbers.has(1) || files.some(({ ballots }) => ballots.some((ballot) => ballot.some(isOther))))
+    throw usageError(
+      '--marks chooses among grades in words, but no file was read as such. Name the words in the cells, ' +
+        'as in --grades "Yes, No". To count each "Yes", x or 1 as a mark, leave out --marks and --grades',
+    )
+}

@@ -1,0 +1,85 @@
+/** Explains how the ballots of files were counted, in plain text and for programs. */
+
+import { countView, explainCount, mistakesOf, PLAIN_ENGLISH } from '../../../../client/counting/index.ts'
+import type { Ballot, CountSettings, Method } from '../../../../core/election/counting/index.ts'
+import { partsText } from '../../terminal/parts-text.ts'
+import { count, oneLine } from '../../text.ts'
+import { remembering } from './cells.ts'
+import { type FileCount, sizeOf } from './count-file.ts'
+import { LISTED_MAX } from './rankings.ts'
+
+/**
+ * Returns a text that explains the result: who wins and why, how ties were broken, and which ballots are
+ * invalid.
+ */
+export function countText(counted: FileCount): string {
+  return [
+    ...(counted.title === undefined ? [] : [oneLine(counted.title)]),
+    partsText(explainCount(counted, PLAIN_ENGLISH)),
+    ...invalidText(counted),
+  ].join('\n\n')
+}
+
+/** Returns the count as JSON. `files` says how each file was read, and names all that was left out. */
+export function fileCountView(counted: FileCount): object {
+  const { title } = counted
+  const files = counted.files.map((one) => {
+    const { file, account, leftOut, warnings, table } = one
+    return {
+      file,
+      ballots: sizeOf(one),
+      understood: account,
+      leftOut,
+      warnings,
+      ...(table && { mapping: table.mapping }),
+    }
+  })
+  return { ...(title !== undefined && { title }), ...countView(counted), files }
+}
+
+/** Lists the first lines with invalid ballots. An archive has no lines, so its ballots are never shown. */
+function invalidText({ files, answers, method, settings, outcome }: FileCount): readonly string[] {
+  const invalid = new Set(outcome.invalid)
+  const reason = remembering((ballot: readonly number[]) => faultOf(ballot, method, settings, answers))
+  let index = 0
+  const faults = files.flatMap(({ file, ballots, lines, spoiled }) => {
+    const reasons = new Map(spoiled.map((line) => [line, 'an overvote, or too many empty places']))
+    for (const [i, ballot] of ballots.entries())
+      if (invalid.has(index++) && lines !== undefined) reasons.set(lines[i]!, reason(ballot))
+    if (lines === undefined) return []
+    const where = files.length === 1 ? 'line' : `${file}, line`
+    return [...reasons].sort(([one], [other]) => one - other).map(([line, why]) => `${where} ${line}: ${why}`)
+  })
+  if (faults.length === 0) return []
+  const text = ['Invalid ballots:', ...faults.slice(0, LISTED_MAX).map((fault) => `  ${oneLine(fault)}`)]
+  if (faults.length > LISTED_MAX) text.push(`  and ${count(faults.length - LISTED_MAX, 'more line')}`)
+  if (settings.mistakes === undefined && mistakesOf(method) === 'invalid')
+    text.push('If your rules count a part of such ballots, say so with --mistakes.')
+  return [text.join('\n')]
+}
+
+/** Says why a ballot is invalid, such as `place 2 is missing`. */
+function faultOf(
+  ballot: Ballot,
+  method: Method,
+  { grades = 0, most, withdrawn = [] }: CountSettings,
+  answers: readonly string[],
+): string {
+  const stands = (answer: number): boolean => !withdrawn.includes(answer)
+  if (method.startsWith('majority-judgment')) {
+    const at = ballot.findIndex((grade, answer) => stands(answer) && (grade < 1 || grade > grades))
+    return ballot[at] === 0
+      ? `${answers[at]} has no grade`
+      : `${answers[at]} has ${ballot[at]}, which is none of the grades`
+  }
+  if (method === 'score' || method === 'approval') {
+    const limit = method === 'approval' ? 1 : (most ?? 0)
+    const at = ballot.findIndex((points, answer) => stands(answer) && points > limit)
+    return `${answers[at]} has ${ballot[at]} points, more than ${limit}`
+  }
+  for (let place = 1; ; place++) {
+    if (!ballot.includes(place)) return `place ${place} is missing`
+    const equal = answers.filter((_, answer) => stands(answer) && ballot[answer] === place)
+    if (equal.length > 1) return `${equal.join(' and ')} share place ${place}`
+  }
+}

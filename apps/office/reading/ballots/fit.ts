@@ -1,0 +1,98 @@
+/** Checks that a counting method fits the ballots of a file, and converts them to what the method needs. */
+import type { Ballot, Method } from '../../../../core/election/counting/index.ts'
+import { listText } from '../../terminal/figures.ts'
+import { isAmong, isMark, remembering, wordKey } from './cells.ts'
+import { isStrictRanking, KINDS, type Kind } from './kinds.ts'
+import { fault, quote, type Rankings } from './rankings.ts'
+
+export interface FitOptions {
+  readonly method: Method
+  /** The grades of the count, best first. */
+  readonly grades?: readonly string[]
+  /** The grades that count as a mark for `approval`. */
+  readonly marks?: readonly string[]
+  /** Maximum number of points that a ballot may give one answer. */
+  readonly points?: number
+}
+
+/** Returns the ballots as the method needs them. Places are never taken for points, nor points for places. */
+export function fitted(read: Rankings, options: FitOptions): Rankings {
+  const { method } = options
+  const { kind, ballots } = read
+  const needed = KINDS[method]
+  const wrong = (has: Kind | 'names', advice = ''): never => {
+    const fitting = Object.entries(KINDS).filter(([, one]) => one === (has === 'names' ? 'places' : has))
+    const methods = fitting.map(([name]) => name).join(' or ')
+    const stray = read.table !== undefined ? '. If a column is no answer, name it with --leave-out' : ''
+    return fault(`it has ${has}, but ${method} counts ${needed}; use --method ${methods}${advice}${stray}`)
+  }
+  if (kind === undefined) {
+    const isRanking = (ballot: Ballot): boolean => isStrictRanking(ballot) && ballot.includes(2)
+    const isMost = (test: (ballot: Ballot) => boolean, among = ballots): boolean =>
+      among.filter(test).length * 2 > among.length
+    if (needed === 'points' && options.points === undefined && isMost(isRanking, ballots.filter(showsKind)))
+      wrong('places', '. If the numbers are points, give the most that a voter may give with --points')
+    if (needed === 'marks' && isMost((ballot) => ballot.some((number) => number > 1)))
+      wrong(isMost(isRanking) ? 'places' : 'points')
+    const [best = ''] = options.grades ?? []
+    if (needed === 'grades' && !read.table && /^\P{L}*\d/u.test(best)) {
+      const doubt = `1 counts as the best grade, ${quote(best)}. If the highest number is best, use a spreadsheet`
+      return { ...read, warnings: [...(read.warnings ?? []), doubt] }
+    }
+    // In a sheet, the order of the grades says which number is best.
+    if (needed !== 'places' || (read.table && options.grades?.length)) return read
+    const marked = ballots.filter((ballot) => ballot.some((number) => number > 0))
+    if (!isMost((ballot) => !isStrictRanking(ballot), marked))
+      return { ...read, account: [...read.account, 'each number is a place, and 1 is the best'] }
+    const doubt = `most ballots share or skip places. For ${method}, 1 is best; points need --method score`
+    return { ...read, warnings: [...(read.warnings ?? []), doubt] }
+  }
+  if (kind === 'grades') {
+    if (needed === 'points') wrong(kind)
+    return needed === 'marks' ? approved(read, options) : regraded(read, options)
+  }
+  if (needed === 'marks' && (kind === 'names' || (kind === 'marks' && read.method === undefined)))
+    return renumbered(read, () => 1)
+  if (kind === needed || (kind === 'names' && needed === 'places')) return read
+  // Ballots with only ones mean the same as first places, as marks and as points.
+  if (needed !== 'grades' && ballots.every((ballot) => ballot.every((number) => number <= 1))) return read
+  if (kind === 'marks')
+    return wrong(kind, '. If the names in a cell are ranked, name its column with --places')
+  const canBeMarks = needed === 'marks' && kind === 'places' && read.table !== undefined
+  return wrong(kind, canBeMarks ? '. If each name is one vote, name the columns with --places' : '')
+}
+
+/** Whether a ballot can tell places from points. A blank ballot or a single 1 fits both. */
+function showsKind(ballot: Ballot): boolean {
+  return ballot.reduce((sum, number) => sum + number, 0) > 1
+}
+
+/** Turns grades into marks. Of two grades such as "Yes" and "No", the first is the mark by default. */
+function approved(read: Rankings, options: FitOptions): Rankings {
+  const { grades = [] } = read
+  const evident = grades.filter((grade) => grades.length === 1 || (grades.length === 2 && isMark(grade)))
+  const { marks = evident } = options
+  if (marks.length === 0 || marks.some((mark) => !isAmong(mark, grades)))
+    fault(`it has the grades ${listText(grades)}; name those that count as a mark with --marks`)
+  return {
+    ...renumbered(read, (grade) => Number(isAmong(grades[grade - 1] ?? '', marks))),
+    account: [...read.account, `counted as a mark: ${listText(marks.map(quote))}`],
+  }
+}
+
+/** Matches the grades of a file with those of the count by name. All new names only rename the grades. */
+function regraded(read: Rankings, { grades = [] }: FitOptions): Rankings {
+  const own = read.grades ?? []
+  const numbers = own.map((grade) => grades.map(wordKey).indexOf(wordKey(grade)) + 1)
+  if (grades.length === 0 || own.every((grade, i) => grade === grades[i])) return read
+  if (own.length === grades.length && numbers.every((number) => number === 0)) return read
+  if (numbers.includes(0)) fault(`it has the grades ${listText(own)}, not ${listText(grades)}`)
+  return renumbered(read, (grade) => numbers[grade - 1] ?? grades.length + 1)
+}
+
+function renumbered(read: Rankings, change: (number: number) => number): Rankings {
+  const changed = remembering(change)
+  const convert = remembering((ballot: Ballot): Ballot => ballot.map((number) => number && changed(number)))
+  const irregular = new Map([...(read.irregular ?? [])].map(([ballot, places]) => [convert(ballot), places]))
+  return { ...read, ballots: read.ballots.map(convert), irregular }
+}

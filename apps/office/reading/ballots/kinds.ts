@@ -1,0 +1,23 @@
+/** Says what each counting method needs from a ballot. */
+import type { Ballot, Method } from '../../../../core/election/counting/index.ts'
+
+/** The meaning of the numbers on a ballot. */
+export type Kind = 'places' | 'grades' | 'points' | 'marks'
+
+export const KINDS: Readonly<Record<Method, Kind>> = {
+  'instant-runoff': 'places',
+  stv: 'places',
+  'scottish-stv': 'places',
+  schulze: 'places',
+  borda: 'places',
+  'majority-judgment': 'grades',
+  'majority-judgment-belenios': 'grades',
+  score: 'points',
+  approval: 'marks',
+}
+
+/** Whether a ballot has the places 1, 2, 3 and so on, each once. It may stop early, or be blank. */
+export function isStrictRanking(ballot: Ballot): boolean {
+  const places = ballot.filter((place) => place > 0)
+  return places.every((place) => place <= places.length) && new Set(places).size === places.length
+}

@@ -1,0 +1,76 @@
+/** Prepares the ballots of a file for a count whose answers and method are known. */
+import type { Result } from '../../../../core/base/index.ts'
+import type { Ballot } from '../../../../core/election/counting/index.ts'
+import { listText } from '../../terminal/figures.ts'
+import { remembering, wordKey } from './cells.ts'
+import { type FitOptions, fitted } from './fit.ts'
+import { fault, quote, type Rankings, type RankingsRefusal, refusing, someOf } from './rankings.ts'
+import { type ReadRankingsOptions, readRankings } from './read.ts'
+import { type MistakeOptions, type Settled, settled } from './scanned.ts'
+
+export interface KnownOptions extends FitOptions, MistakeOptions {
+  readonly answers: readonly string[]
+}
+
+export interface KnownBallots extends Settled {
+  readonly leftOut: readonly string[]
+  readonly warnings: readonly string[]
+}
+
+/**
+ * Reads a file as ballots with a number for each of `answers`, in their order. Refuses other names, files
+ * without names, withdrawals, and ballots that do not fit the method. `account` also names what was left out.
+ */
+export function readKnownBallots(
+  bytes: Uint8Array,
+  { grades = [], ...known }: KnownOptions & ReadRankingsOptions,
+): Result<KnownBallots, RankingsRefusal> {
+  const options = { ...known, isInherited: true, ...(grades.length > 0 && { grades }) }
+  const read = readRankings(bytes, options)
+  if (!read.ok) return read
+  return refusing(() => {
+    const { answers, withdrawn = [], isUnnamed } = read.value
+    if (isUnnamed) fault(`it does not name its answers; they are ${listText(options.answers)}`)
+    const names = withdrawn.map((answer) => answers[answer]!)
+    if (names.length > 0) fault(`it says that ${listText(names)} withdrew; delete that line`)
+    return prepared(read.value, options)
+  })
+}
+
+/** Fits ballots to the method and the rule for mistakes, and matches their answers by name. */
+export function prepared(read: Rankings, options: KnownOptions): KnownBallots {
+  const { answers } = options
+  const sources = sourcesOf(read.answers, answers)
+  const missing = answers.filter((_, answer) => sources[answer] === -1)
+  const own = { ...options, withdrawn: (options.withdrawn ?? []).map((answer) => sources[answer]!) }
+  const { ballots, account, leftOut = [], warnings = [], ...rest } = settled(fitted(read, options), own)
+  const reordered = remembering((ballot: Ballot): Ballot => sources.map((at) => ballot[at] ?? 0))
+  return {
+    ...rest,
+    answers,
+    ballots: sources.every((at, answer) => at === answer) ? ballots : ballots.map(reordered),
+    account: leftOut.length === 0 ? account : [...account, `left out: ${leftOutText(leftOut)}`],
+    leftOut,
+    warnings: missing.length === 0 ? warnings : [...warnings, `it has nothing for ${listText(missing)}`],
+  }
+}
+
+/** Lists every column that was left out, and the first lines. */
+function leftOutText(parts: readonly string[]): string {
+  const lines = parts.filter((part) => part.startsWith('line'))
+  const columns = parts.filter((part) => !part.startsWith('line'))
+  return [...(lines.length === 0 ? [] : [someOf(lines)]), ...columns].join(', ')
+}
+
+/** Returns the index in `own` of each answer, or -1 if the file does not have it. */
+function sourcesOf(own: readonly string[], answers: readonly string[]): readonly number[] {
+  if (own.length === answers.length && own.every((name, i) => name === answers[i])) return [...own.keys()]
+  const keys = own.map(wordKey)
+  const sources = answers.map((name) => keys.indexOf(wordKey(name)))
+  const twice = [keys, answers.map(wordKey)].flatMap((all) => all.filter((key, i) => all.indexOf(key) !== i))
+  if (twice.length > 0) fault(`two answers are called ${quote(twice[0]!)}; rename one`)
+  const unknown = own.find((_, at) => !sources.includes(at))
+  if (unknown !== undefined)
+    fault(`${quote(unknown)} is none of the answers ${listText(answers)}; correct the name`)
+  return sources
+}

@@ -1,0 +1,140 @@
+/** Reads the files of one count, such as an archive and a list of paper ballots. */
+import { realpath } from 'node:fs/promises'
+import { mistakesOf } from '../../../../client/counting/index.ts'
+import { checkCompanion } from '../../../../client/index.ts'
+import { shell } from '../../../../core/base/index.ts'
+import type { Mistakes } from '../../../../core/election/counting/index.ts'
+import { OfficeError, ofFile, usageError } from '../../error.ts'
+import { readInput } from '../../files.ts'
+import { ARCHIVE_BYTES_MAX } from '../../limits.ts'
+import { listText } from '../../terminal/figures.ts'
+import { companionNote, readCompanion } from '../archives/companion.ts'
+import { isZip } from '../tables/workbook.ts'
+import { isArchive } from './archive.ts'
+import { isAmong } from './cells.ts'
+import { columnIndex } from './layout.ts'
+import type { Rankings } from './rankings.ts'
+import { type ReadRankingsOptions, readRankings } from './read.ts'
+
+export interface LoadOptions extends ReadRankingsOptions {
+  readonly mistakes?: Mistakes
+  /** The answers that are left out of the count. */
+  readonly withdraw?: readonly string[]
+  /** States that no candidate has withdrawn, which an archive cannot show. */
+  readonly noneWithdrawn?: boolean
+}
+
+export interface LoadedFile extends Rankings {
+  readonly file: string
+  readonly isWorkbook: boolean
+}
+
+/**
+ * Reads files, archives first. The first one tells the readers of the others the answers, grades and
+ * method.
+ */
+export async function loadFiles(
+  files: readonly string[],
+  options: LoadOptions,
+): Promise<readonly LoadedFile[]> {
+  const inputs: { file: string; path: string; bytes: Uint8Array }[] = []
+  for (const file of files) {
+    const bytes = await readInput(file, ARCHIVE_BYTES_MAX)
+    const path = await realpath(file).catch(() => file)
+    if (inputs.some((input) => input.path === path))
+      throw usageError(`${file} is given twice, so its ballots would count twice; give it once`)
+    inputs.push({ file, path, bytes })
+  }
+  inputs.sort((one, other) => Number(isArchive(other.bytes)) - Number(isArchive(one.bytes)))
+  const all: LoadedFile[] = []
+  let known: LoadOptions = { ...options, isInherited: !options.answers, hasOtherFiles: files.length > 1 }
+  for (const { file, bytes } of inputs) {
+    const read = await withRules(file, ofFile(file, readRankings(bytes, known)), options)
+    const { method, grades, isUnnamed, archived, warnings = [] } = read
+    const twin = all.find(
+      (one, i) =>
+        Buffer.compare(inputs[i]!.bytes, bytes) === 0 || (archived && one.archived?.uuid === archived.uuid),
+    )
+    if (twin !== undefined && archived !== undefined)
+      throw usageError(`${twin.file} and ${file} are archives of the same election; give only one`)
+    const answers = isUnnamed ? (options.answers ?? read.answers) : read.answers
+    if (answers.length !== read.answers.length || (isUnnamed && files.length > 1 && !options.answers))
+      throw usageError(`${file} has ${read.answers.length} answers without names; name them with --answers`)
+    const isMapped = options.mapping?.answers ?? options.mapping?.columns.answer
+    all.push({
+      ...read,
+      file,
+      isWorkbook: isZip(bytes),
+      answers,
+      account:
+        read.table && !known.answers && !isMapped ? [...read.account, inferredText(answers)] : read.account,
+      warnings: twin === undefined ? warnings : [...warnings, `it equals ${twin.file}. Both are counted`],
+    })
+    known = { answers, ...(method && { method }), ...(grades && { grades }), ...known }
+  }
+  checkSheetOptions(all.filter(({ table }) => table).length, options)
+  for (const name of [...(options.leaveOut ?? []), ...(options.copies ?? [])]) requireOneMeaning(name, all)
+  return all
+}
+
+/** Refuses a name such as "N" that is a heading in one file, and was taken for a column's letter in another. */
+function requireOneMeaning(name: string, files: readonly LoadedFile[]): void {
+  const headed = files.find(({ table }) => isAmong(name, table?.headings))
+  const lettered = files.find(
+    ({ table }) => table && !isAmong(name, table.headings) && columnIndex(name, table.headings) !== undefined,
+  )
+  if (headed && lettered && /^[a-z]+$/i.test(name))
+    throw usageError(
+      `"${name}" is a heading in ${headed.file}, but the letter of a column in ${lettered.file}; rename the heading`,
+    )
+}
+
+/** Refuses options for a sheet if there is none, and the numbers of rows if there are several. */
+function checkSheetOptions(sheets: number, options: LoadOptions): void {
+  const { leaveOut, places, copies, mapping, headingRow, skipRows } = options
+  if (sheets === 0 && (leaveOut ?? places ?? copies) !== undefined)
+    throw usageError(
+      '--leave-out, --places and --copies name columns of a spreadsheet; for an answer, use --withdraw',
+    )
+  if (sheets === 0 && (mapping ?? headingRow ?? skipRows) !== undefined)
+    throw usageError('--mapping, --heading-row and --skip-rows are only for spreadsheets; leave them out')
+  if (sheets > 1 && (skipRows?.length || (mapping?.skippedRows?.length && mapping.fileHash === undefined)))
+    throw usageError(
+      `the same rows would be left out of ${sheets} sheets; count each with --out, and then those files together`,
+    )
+}
+
+function inferredText(answers: readonly string[]): string {
+  const names = listText(answers.map((name) => `"${name}"`))
+  return `inferred as the answers: ${names}. To be sure, name all answers with --answers`
+}
+
+/** Adds an archive's rule for mistakes, which is in the companion beside it. Asks for withdrawals. */
+async function withRules(file: string, read: Rankings, options: LoadOptions): Promise<Rankings> {
+  const { archived, method, settings } = read
+  if (archived === undefined) return read
+  const { status, companion } = checkCompanion(archived, await readCompanion(file))
+  const note = companionNote(status)
+  const isStated = options.withdraw !== undefined || options.noneWithdrawn === true
+  if (companion?.provisions?.withdrawals && !isStated)
+    throw usageError(
+      `${file}: candidates could withdraw from this election, and an archive does not show if any did. ` +
+        'Give --withdraw NAMES or --none-withdrawn. To find out which: ' +
+        shell`psephos election show ${archived.uuid} --home DIR`,
+    )
+  if (method === undefined || settings === undefined) return read
+  if (note !== undefined && mistakesOf(options.method ?? method) && options.mistakes === undefined)
+    throw new OfficeError('rankings-invalid', `${file}: ${note} Or give the rule with --mistakes.`)
+  const rule = companion?.rules?.questions[archived.index]
+  const mayHaveQuorum = note !== undefined || companion?.rules?.quorum !== undefined
+  return {
+    ...read,
+    ...(rule?.kind === 'ranked' && { settings: { ...settings, mistakes: rule.mistakes } }),
+    warnings: [
+      ...(mayHaveQuorum ? ['this count checks no quorum; psephos election result does'] : []),
+      ...(note !== undefined && !isStated
+        ? ['without its companion, it is unknown if candidates could withdraw']
+        : []),
+    ],
+  }
+}

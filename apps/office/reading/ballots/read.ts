@@ -1,0 +1,75 @@
+/**
+ * Reads ballots in any supported format: spreadsheets, BLT, PrefLib, JSON, lines of rankings, Debian's tally
+ * sheets and Belenios archives. Every reader either uses a part of its file, names it as left out, or refuses
+ * the file.
+ */
+
+import type { Result } from '../../../../core/base/index.ts'
+import { readTextBytes } from '../../encodings/decode-text.ts'
+import { readDelimited } from '../tables/delimited.ts'
+import { readList } from '../tables/read.ts'
+import { isZip } from '../tables/workbook.ts'
+import { isArchive, readArchivedRankings } from './archive.ts'
+import { bltRankings, isBlt } from './blt.ts'
+import { countedLinesRankings, isCountedLines } from './counted-lines.ts'
+import { isTallySheet, jsonRankings, tallyRankings } from './plain-lists.ts'
+import { isPrefLib, prefLibRankings } from './preflib.ts'
+import { type RankingOptions, type Rankings, type RankingsRefusal, refusing } from './rankings.ts'
+import { sheetRankings } from './sheet.ts'
+import { OWN_HEADING } from './write.ts'
+
+export interface ReadRankingsOptions extends RankingOptions {
+  /** Selects a question in an archive by its number, counting from 1. */
+  readonly question?: number
+}
+
+/** Reads the ballots of a file. The format is detected from the content; a text with a mapping is CSV. */
+export function readRankings(
+  bytes: Uint8Array,
+  options: ReadRankingsOptions = {},
+): Result<Rankings, RankingsRefusal> {
+  if (isArchive(bytes)) return readArchivedRankings(bytes, options.question)
+  if (isZip(bytes)) {
+    const list = readList(bytes)
+    return list.ok ? refusing(() => sheetRankings({ ...list.value, bytes }, options)) : list
+  }
+  const { mapping } = options
+  const decoded = readTextBytes(bytes, options.encoding ?? mapping?.encoding)
+  if (!decoded.ok) return decoded
+  const { text, encoding } = decoded.value
+  const isSheet = mapping !== undefined || text.startsWith(`"${OWN_HEADING}"`)
+  const format = isSheet ? undefined : FORMATS.find(({ is }) => is(text))
+  if (format !== undefined) return refusing(() => format.read(text, options))
+  const separator = mapping?.separator ?? separatorOf(text)
+  const rows = readDelimited(text, separator)
+  if (!rows.ok) return rows
+  const sheets = rows.value.length === 0 ? [] : [{ rows: rows.value }]
+  const file = { bytes, text, separator, sheets, ...(encoding !== 'utf-8' && { encoding }) }
+  return refusing(() => sheetRankings(file, options))
+}
+
+const FORMATS = [
+  {
+    is: (text: string): boolean => /^\s*(?:\{|\[(?![\d. ]*\p{L}|[^[\],]+\].*\S))|\[\s*\[\s*\d/u.test(text),
+    read: jsonRankings,
+  },
+  { is: isBlt, read: bltRankings },
+  { is: isPrefLib, read: prefLibRankings },
+  { is: isTallySheet, read: tallyRankings },
+  { is: isCountedLines, read: countedLinesRankings },
+]
+
+/** Maximum number of characters that are read to find the separator. */
+const SAMPLE_LENGTH_MAX = 1 << 16
+
+/** Returns the separator that most lines have outside quotation marks. Cells can contain the other ones. */
+function separatorOf(text: string): '\t' | ';' | ',' | '|' {
+  const lines = text
+    .slice(0, SAMPLE_LENGTH_MAX)
+    .replace(/"[^"]*"/g, '')
+    .split('\n')
+  const linesWith = (sign: string): number => lines.filter((line) => line.includes(sign)).length
+  return (['\t', ';', ',', '|'] as const).reduce((best, sign) =>
+    linesWith(sign) > linesWith(best) ? sign : best,
+  )
+}

@@ -1,0 +1,68 @@
+/** Reads a spreadsheet or CSV file: `proposal/` completes its mapping, and `table.ts` reads by that alone. */
+
+import { createHash } from 'node:crypto'
+import type { Separator } from '../tables/delimited.ts'
+import { asciiDigits } from '../tables/numbers.ts'
+import type { List } from '../tables/read.ts'
+import { type Row, rowsAs, type Sheet, unclearText } from '../tables/table.ts'
+import { tableOf } from './layout.ts'
+import { secondHeading } from './proposal/doubts.ts'
+import { proposeColumns } from './proposal/propose.ts'
+import { proposeRows } from './proposal/rows.ts'
+import { fault, quote, type RankingOptions, type Rankings, refusing } from './rankings.ts'
+import { emptyEnd, mappedRankings } from './table.ts'
+
+interface SheetFile extends List {
+  readonly bytes: Uint8Array
+  /** The text and the separator of a CSV file. */
+  readonly text?: string
+  readonly separator?: Separator
+}
+
+/** Reads the ballots in one sheet of a file. A fault names the line, or an option. */
+export function sheetRankings(file: SheetFile, options: RankingOptions): Rankings {
+  const { encoding, separator, text = '' } = file
+  const { mapping: stated } = options
+  const shown = sheetOf(file, options.sheet ?? stated?.sheet)
+  // A format can round places and points.
+  const sheet = { ...shown, rows: rowsAs('stored', shown.rows).map(withAsciiNumbers) }
+  const fileHash = createHash('sha256').update(file.bytes).digest('hex')
+  // Another sheet of the same workbook has other rows, too.
+  const isOtherFile =
+    (stated?.fileHash ?? fileHash) !== fileHash ||
+    (stated?.sheet ?? sheet.name)?.trim() !== sheet.name?.trim()
+  const source = {
+    ...(encoding && { encoding }),
+    ...(separator && { separator }),
+    ...(sheet.name && { sheet: sheet.name }),
+    fileHash,
+  }
+  const formulas = sheet.unclear?.filter((cell) => cell.fault === 'formula') ?? []
+  const causes = formulas.slice(0, 1).map(unclearText)
+  const read = refusing(() => {
+    const rows = proposeRows(sheet.rows, options, isOtherFile)
+    const table = tableOf(sheet.rows, rows, options)
+    if (stated?.skippedRows === undefined || isOtherFile) causes.push(...secondHeading(table))
+    const { mapping, doubts } = proposeColumns(table, options, isOtherFile)
+    const { warnings = [], ...rest } = mappedRankings(sheet, { ...source, ...rows, ...mapping }, options)
+    return { ...rest, warnings: [...causes, ...doubts, ...warnings, ...emptyEnd(text)] }
+  })
+  return read.ok ? read.value : fault([...new Set([...causes, read.error.detail])].join('. Otherwise: '))
+}
+
+function sheetOf({ sheets }: List, wanted: string | undefined): Sheet {
+  if (sheets.length === 0) fault('there is no ballot in it')
+  const [sheet, ...others] = sheets.filter(
+    ({ name }) => wanted === undefined || name === undefined || name.trim() === wanted.trim(),
+  )
+  if (sheet !== undefined && others.length === 0) return sheet
+  const names = sheets.map(({ name = '' }) => quote(name))
+  return fault(`it has the sheets ${names.join(', ')}; name one with --sheet`)
+}
+
+/** Writes numbers such as "１２" or "١٢" with the digits 0 to 9, so that every check sees them as numbers. */
+function withAsciiNumbers(row: Row): Row {
+  const isOtherNumber = (cell: string): boolean => /^(?!\d+$)\p{Nd}+$/u.test(cell)
+  if (!row.cells.some(isOtherNumber)) return row
+  return { ...row, cells: row.cells.map((cell) => (isOtherNumber(cell) ? asciiDigits(cell) : cell)) }
+}

@@ -1,0 +1,171 @@
+/**
+ * Reads the ballots in a sheet's cells as a mapping says, and guesses no row or column. There are two layouts:
+ * - Each column is an answer, and its cells contain places, grades or points (`by-answer.ts`).
+ * - Each column is a place, or the whole ballot, and its cells contain answers (`by-place.ts`).
+ *
+ * All other columns and lines are named as left out.
+ */
+
+import { count } from '../../text.ts'
+import { kindOf } from '../tables/headings.ts'
+import { endRows } from '../tables/mapping.ts'
+import { commentedRows, extraCells, type Row, type Sheet, unclearText } from '../tables/table.ts'
+import { byAnswer } from './by-answer.ts'
+import { byPlace } from './by-place.ts'
+import { isEmptyPlace, placeIn, wordKey } from './cells.ts'
+import { subjectOf } from './headings.ts'
+import {
+  type Column,
+  columnText,
+  copiesIn,
+  partsOf,
+  rolesIn,
+  rowText,
+  type Table,
+  tableOf,
+} from './layout.ts'
+import type { BallotMapping } from './mapping.ts'
+import { fault, quote, type RankingOptions, type Rankings, someOf } from './rankings.ts'
+import { OWN_HEADING } from './write.ts'
+
+/** Reads the ballots of a sheet. A fault names the line, or the field of the mapping. */
+export function mappedRankings(sheet: Sheet, mapping: BallotMapping, options: RankingOptions): Rankings {
+  const table = tableOf(sheet.rows, mapping, options)
+  const { rows, headings, headingRow } = table
+  const parts = partsOf(table, mapping)
+  const { role, used, copies } = parts
+  const counted = new Set([...used, copies].map((column) => column?.at))
+  const skipped = new Set(mapping.skippedRows)
+  const top = headingRow?.number ?? 0
+  const lost = sheet.unclear?.find(
+    (cell) =>
+      cell.fault === 'formula' && counted.has(cell.column) && cell.row >= top && !skipped.has(cell.row),
+  )
+  if (lost !== undefined) fault(unclearText(lost))
+  const read = (role === 'place' ? byPlace : byAnswer)(table, parts, mapping, options)
+  const isOwn = table.columns[0]?.heading === OWN_HEADING
+  const others = table.columns.slice(isOwn ? 1 : 0).filter(({ at }) => !counted.has(at))
+  const cast = rows.filter((row) => copiesIn(row, parts, table) > 0)
+  const hidden = rows.filter(({ isHidden }) => isHidden).length
+  const remarks = [
+    ...(mapping.encoding === undefined ? [] : [`encoding ${mapping.encoding}`]),
+    ...(hidden === 0 ? [] : [`also counted: ${count(hidden, 'hidden row')}`]),
+    ...(copies === undefined ? [] : [`each row counts as often as "${copies.name}" says`]),
+  ]
+  const start = [
+    ...(sheet.name === undefined ? [] : [`only the sheet ${quote(sheet.name)} is counted`]),
+    ...(headingRow ? [] : [`it has no heading, so ${rowText(rows[0]!)} counts as a ballot`]),
+    ...(headingRow && role === 'place' && !placeIn(used[0]!.heading)
+      ? [`${rowText(headingRow)} is the heading, and no ballot`]
+      : []),
+    ...(others.length === 0 ? [] : ['every row counts, whatever a column that is left out says']),
+  ]
+  const answers = role === 'place' ? read.answers : read.isUnnamed && options.answers
+  return {
+    ...read,
+    table: {
+      mapping: { ...mapping, ...(answers && { answers }) },
+      headings,
+      roles: rolesIn(parts),
+      rows: endRows(rows),
+    },
+    account: [...read.account, ...start, ...remarks],
+    leftOut: [...table.leftOut, ...others.map(columnText)],
+    warnings: [
+      ...(read.warnings ?? []),
+      ...emptyRows(sheet.rows.filter(({ number }) => number >= top)),
+      ...blankRows(cast, used, isOwn),
+      ...shiftedRows(table, role === 'place' ? [] : used),
+      ...joinedRows(rows),
+      ...(used.some(({ at }) => at === 0) ? [] : possibleComments(rows)),
+      ...others.flatMap((column) => repeatedVoters(column, rows)),
+    ],
+    isDoubtful: read.isDoubtful === true || remarks.length > 0,
+  }
+}
+
+/** Warns of empty rows between ballots. They can be blank ballots, which change the quota. */
+function emptyRows(rows: readonly Row[]): readonly string[] {
+  const gaps = rows.slice(1).flatMap((next, i) => {
+    const { number, lineCount = 1 } = rows[i]!
+    const from = number + lineCount
+    return from < next.number ? { from, size: next.number - from } : []
+  })
+  const empty = gaps.reduce((sum, { size }) => sum + size, 0)
+  const lines = gaps.map(({ from, size }) => (size === 1 ? from : `${from} to ${from + size - 1}`))
+  if (empty === 0) return []
+  return [
+    `not counted: ${count(empty, 'empty row')} between the ballots (line ${someOf(lines)}). ${AS_BLANK}`,
+  ]
+}
+
+const AS_BLANK = 'To count a row as a blank ballot, write - in it'
+
+/** Warns of the rows at the end of a text that have only separators. They can be blank ballots, too. */
+export function emptyEnd(text: string): readonly string[] {
+  let end = text.length
+  while (/[\s,;|"]/.test(text[end - 1] ?? '')) end--
+  const [, ...lines] = text.slice(end).split('\n')
+  const empty = lines.filter((line) => /^ *(?:[\t,;|]|"")/.test(line)).length
+  return empty === 0 ? [] : [`not counted: ${count(empty, 'empty row')} after the last ballot. ${AS_BLANK}`]
+}
+
+/** Warns of rows with a text only outside the ballot's columns. They can be notes, or lack separators. */
+function blankRows(rows: readonly Row[], used: readonly Column[], isOwn: boolean): readonly string[] {
+  const meantBlank = isOwn ? /^(?:-|\d+)$/ : /^-$/
+  const blank = rows
+    .filter(({ cells }) => used.every(({ at }) => !cells[at]) && !meantBlank.test(cells.join('')))
+    .map(rowText)
+  if (blank.length === 0) return []
+  return [
+    `counted as blank ballots: ${someOf(blank)}. Delete a line that is a note, or add missing separators`,
+  ]
+}
+
+/** Warns of rows that are wider than the heading, or that have a vote but end before one of `answers`. */
+function shiftedRows({ rows, headingRow }: Table, answers: readonly Column[]): readonly string[] {
+  const shifted = rows.filter((row) => {
+    const extra = extraCells(row, headingRow)
+    const endsEarly = extra < 0 && answers.some(({ at }) => at >= row.width!)
+    return extra > 0 || (endsEarly && answers.some(({ at }) => !isEmptyPlace(row.cells[at] ?? '')))
+  })
+  if (shifted.length === 0) return []
+  return [
+    `more or fewer cells than the heading: ${someOf(shifted.map(rowText))}. ` +
+      'Check that each vote is in its column',
+  ]
+}
+
+/** Warns of rows with several lines. Two stray quotation marks can have joined ballots. */
+function joinedRows(rows: readonly Row[]): readonly string[] {
+  const joined = rows.filter(({ lineCount = 1 }) => lineCount > 1)
+  if (joined.length === 0) return []
+  return [
+    `a ballot with several lines begins on line ${someOf(joined.map(({ number }) => number))}. ` +
+      'If these lines are several ballots, remove the quotation marks that join them',
+  ]
+}
+
+/** Warns of rows that someone may have tried to take out of the count. */
+function possibleComments(rows: readonly Row[]): readonly string[] {
+  const marked = commentedRows(rows).map(rowText)
+  if (marked.length === 0) return []
+  return [`counted despite # or //: ${someOf(marked)}. Delete a line that must not count`]
+}
+
+/** Warns if a column of addresses, names or ids has the same voter in several rows. */
+function repeatedVoters(column: Column, rows: readonly Row[]): readonly string[] {
+  const { heading, cells, texts } = column
+  const hasNames = (subjectOf(heading) === 'id' || kindOf(heading) === 'name') && texts.length > 1
+  if (!hasNames && !texts.some((text) => text.includes('@'))) return []
+  const lines = new Map<string, number[]>()
+  for (const [i, key] of cells.map(wordKey).entries()) {
+    if (!lines.has(key)) lines.set(key, [])
+    lines.get(key)!.push(rows[i]!.number)
+  }
+  const repeated = [...lines]
+    .filter(([key, some]) => key !== '' && some.length > 1)
+    .map(([key, some]) => `${quote(key)} (lines ${someOf(some)})`)
+  if (repeated.length === 0) return []
+  return [`${columnText(column)} has several rows for ${someOf(repeated)}. Each of these rows is counted`]
+}

@@ -1,0 +1,74 @@
+/** Writes ballots as BLT or CSV, so that other programs can count them again. */
+
+import { mistakesOf } from '../../../../client/counting/index.ts'
+import { csvLine } from '../../../../core/base/index.ts'
+import {
+  type Ballot,
+  type CountSettings,
+  type Method,
+  preferencesOf,
+} from '../../../../core/election/counting/index.ts'
+import { KINDS } from './kinds.ts'
+
+export interface BallotsToWrite {
+  readonly title?: string
+  readonly answers: readonly string[]
+  readonly ballots: readonly Ballot[]
+  readonly method: Method
+  readonly settings: Pick<CountSettings, 'seats' | 'mistakes' | 'withdrawn'>
+}
+
+/** The heading of the column that numbers the ballots. It tells the reader that all others are answers. */
+export const OWN_HEADING = 'psephos ballot'
+
+/**
+ * Writes a row for each ballot, valid or not, and a column for each answer. This is the layout that RCTab
+ * calls generic CSV.
+ */
+export function ballotsCsv({ answers, ballots }: Pick<BallotsToWrite, 'answers' | 'ballots'>): string {
+  const rows = ballots.map((ballot, i) => [i + 1, ...ballot.map((number) => number || '')].join(','))
+  return `${[csvLine([OWN_HEADING, ...answers]), ...rows].join('\r\n')}\r\n`
+}
+
+/**
+ * Writes a BLT file; undefined if the method does not count rankings. BLT cannot state a rule for mistakes,
+ * so the file has each ballot as far as it counts, and no invalid ballots.
+ */
+export function ballotsBlt(content: BallotsToWrite): string | undefined {
+  const { title, answers, ballots, method, settings } = content
+  if (KINDS[method] !== 'places') return undefined
+  const { seats = 1, withdrawn = [] } = settings
+  const counts = new Map<string, number>()
+  for (const ballot of ballots) {
+    const places = countingPlaces(ballot, content)
+    if (places === undefined) continue
+    const line = [...places.map((equal) => equal.map((answer) => answer + 1).join('=')), 0].join(' ')
+    counts.set(line, (counts.get(line) ?? 0) + 1)
+  }
+  return [
+    `${answers.length} ${seats}`,
+    ...(withdrawn.length === 0 ? [] : [withdrawn.map((answer) => -answer - 1).join(' ')]),
+    ...[...counts.keys()].sort().map((line) => `${counts.get(line)} ${line}`),
+    '0',
+    ...[...answers, title || 'Ballots'].map(quoted),
+    '',
+  ].join('\n')
+}
+
+/** Returns the answers in each place that counts, best first; undefined for an invalid ballot. */
+function countingPlaces(
+  ballot: Ballot,
+  { method, settings: { mistakes, withdrawn = [] } }: BallotsToWrite,
+): readonly (readonly number[])[] | undefined {
+  const ranked = [...ballot.keys()].filter((answer) => ballot[answer]! > 0 && !withdrawn.includes(answer))
+  const rule = mistakesOf(method, mistakes)
+  if (rule !== undefined && ranked.length > 0)
+    return preferencesOf(ballot, rule, withdrawn)?.map((answer) => [answer])
+  const places = [...new Set(ranked.map((answer) => ballot[answer]!))].sort((one, other) => one - other)
+  return places.map((place) => ranked.filter((answer) => ballot[answer] === place))
+}
+
+/** Quotes a name. BLT has no way to write a line break or a straight quotation mark inside it. */
+function quoted(name: string): string {
+  return `"${name.replace(/\s+/g, ' ').replaceAll('"', '”')}"`
+}

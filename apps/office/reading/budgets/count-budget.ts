@@ -1,0 +1,148 @@
+/** Decides which projects of a budget file are funded, by votes or by Equal Shares. */
+
+import { shell } from '../../../../core/base/index.ts'
+import {
+  ballotsPreferring,
+  countEqualShares,
+  type SharesOutcome,
+} from '../../../../core/election/counting/index.ts'
+import type { BudgetRule } from '../../../../core/election/rules/index.ts'
+import { type BudgetVerdict, fundProjects } from '../../../../core/election/verdict/index.ts'
+import { readTextBytes } from '../../encodings/decode-text.ts'
+import { OfficeError, ofFile, usageError } from '../../error.ts'
+import { readBytesAs } from '../../files.ts'
+import type { Reporter } from '../../reporter.ts'
+import { oneLine } from '../../text.ts'
+import { hasPoints } from './ballots.ts'
+import { FUNDINGS, type Funding, GREEDY_WITH_MINIMUM } from './fundings.ts'
+import { BUDGET_BYTES_MAX, SHARES_STEPS_MAX } from './limits.ts'
+import { type Budget, MINIMUM_KEY, readPabulib } from './read.ts'
+import { CENTS } from './sections.ts'
+
+/** The options of a count. They replace what the file says. */
+export interface BudgetOptions {
+  readonly funding?: Funding
+  readonly minimumVotes?: number
+  /** The ids of all projects, in the order in which they win ties. Withdrawn ones may be missing. */
+  readonly tieOrder?: readonly string[]
+  /** The ids of the projects that are left out. */
+  readonly withdraw?: readonly string[]
+  readonly encoding?: string
+}
+
+/** A counted budget. All amounts are in cents, also those of the rule and the verdict. */
+export interface BudgetCount {
+  readonly budget: Budget
+  readonly funding: Funding
+  readonly rule: BudgetRule & { readonly minimumVotes: number }
+  readonly withdrawn: readonly number[]
+  readonly verdict: BudgetVerdict
+  /** The count by Equal Shares, if the verdict follows it. */
+  readonly shares?: SharesOutcome
+  /** How many ballots get more of their projects by Equal Shares, and how many by votes. */
+  readonly comparison?: { readonly forShares: number; readonly forVotes: number }
+}
+
+/** Whether a file's name says that it is a Pabulib file. */
+export function isBudgetFile(file: string): boolean {
+  return /\.pb$/i.test(file)
+}
+
+/** Reads and counts a Pabulib file, and tells the user which parts of it the count leaves out. */
+export async function countBudgetFile(
+  file: string,
+  options: BudgetOptions,
+  reporter: Pick<Reporter, 'progress'>,
+): Promise<BudgetCount> {
+  const { text } = await readBytesAs(file, BUDGET_BYTES_MAX, (bytes) =>
+    readTextBytes(bytes, options.encoding),
+  )
+  const budget = ofFile(file, readPabulib(text))
+  for (const names of budget.leftOut) reporter.progress(oneLine(`Left out of ${names}`))
+  return countBudget(budget, options)
+}
+
+/** Counts a budget. Throws an `OfficeError` if the rule is unknown or does not fit the ballots. */
+export function countBudget(budget: Budget, options: BudgetOptions = {}): BudgetCount {
+  const funding = options.funding ?? statedFunding(budget, options)
+  const withdrawn = projectsOf(budget, options.withdraw ?? [], '--withdraw')
+  const rule: BudgetCount['rule'] = {
+    kind: 'budget',
+    amount: budget.amount,
+    currency: budget.meta.get('currency')?.text ?? '',
+    costs: budget.costs,
+    tooCostly: funding === 'greedy-no-skip' ? 'stop' : 'skip',
+    minimumVotes: Math.max(1, options.minimumVotes ?? budget.minimumVotes),
+    ...(options.tieOrder !== undefined && { tieOrder: orderOf(budget, options.tieOrder, withdrawn) }),
+  }
+  const votes = budget.totals.map((total, project) => (withdrawn.includes(project) ? 0n : BigInt(total)))
+  const count = { budget, funding, rule, withdrawn }
+  if (funding.startsWith('greedy')) return { ...count, verdict: fundProjects(rule, votes) }
+  return { ...count, ...byEqualShares(count, votes) }
+}
+
+function byEqualShares(
+  { budget, funding, rule, withdrawn }: Omit<BudgetCount, 'verdict'>,
+  votes: readonly bigint[],
+): Pick<BudgetCount, 'verdict' | 'shares' | 'comparison'> {
+  if (budget.ballots === undefined || hasPoints(budget.type)) {
+    const content = budget.ballots === undefined ? 'only totals' : `${budget.type} ballots`
+    throw usageError(`Equal Shares needs approval ballots, but the file has ${content}; use --funding greedy`)
+  }
+  const ballots = budget.ballots.map(({ projects }) => projects)
+  const projects = [...votes.keys()]
+  const shares = countEqualShares(ballots, {
+    ...rule,
+    withdrawn,
+    ...(funding.includes('add1') && { raise: CENTS }),
+    stepsMax: SHARES_STEPS_MAX,
+  })
+  if (shares === undefined)
+    throw new OfficeError(
+      'budget-too-large',
+      `Equal Shares needs more than ${SHARES_STEPS_MAX} steps for this file; choose a --funding without add1`,
+    )
+  const verdict = verdictOf(rule, shares.funded)
+  if (!funding.endsWith('comparison')) return { verdict, shares }
+  const byVotes = fundProjects({ tieOrder: projects, ...rule }, votes)
+  const forShares = ballotsPreferring(ballots, shares.funded, byVotes.funded)
+  const forVotes = ballotsPreferring(ballots, byVotes.funded, shares.funded)
+  const comparison = { forShares, forVotes }
+  return forVotes > forShares ? { verdict: byVotes, comparison } : { verdict, shares, comparison }
+}
+
+function verdictOf({ amount, costs }: BudgetRule, funded: readonly number[]): BudgetVerdict {
+  const spent = funded.reduce((sum, project) => sum + costs[project]!, 0)
+  const status = funded.length === 0 ? 'nobody' : 'funded'
+  return { kind: 'budget', status, funded, spent, left: amount - spent, ties: [], undecided: [] }
+}
+
+function statedFunding({ meta }: Budget, { minimumVotes }: BudgetOptions): Funding {
+  const remedy = `say how to count with --funding: ${FUNDINGS.join(', ')}`
+  const division = [...meta.keys()].find((key) => key.startsWith('budget_per_'))
+  if (division !== undefined) throw usageError(`psephos cannot apply ${division}; to ignore it, ${remedy}`)
+  const stated = meta.get('rule')?.text
+  if (stated === undefined) throw usageError(`the file names no rule; ${remedy}`)
+  if (stated === GREEDY_WITH_MINIMUM) {
+    if (meta.has(MINIMUM_KEY) || minimumVotes !== undefined) return 'greedy'
+    throw usageError(`the file's rule is ${stated}, but it names no minimum; give one with --minimum-votes`)
+  }
+  const funding = FUNDINGS.find((name) => name === stated)
+  if (funding === undefined) throw usageError(`psephos does not know the file's rule "${stated}"; ${remedy}`)
+  return funding
+}
+
+function projectsOf({ ids }: Budget, named: readonly string[], option: string): readonly number[] {
+  const unknown = named.find((id) => !ids.includes(id))
+  if (unknown !== undefined)
+    throw usageError(`${option}: there is no project_id "${unknown}"; the file has ${ids.join(', ')}`)
+  if (new Set(named).size < named.length) throw usageError(`${option}: name each project only once`)
+  return named.map((id) => ids.indexOf(id))
+}
+
+function orderOf(budget: Budget, named: readonly string[], withdrawn: readonly number[]): readonly number[] {
+  const order = [...new Set([...projectsOf(budget, named, '--tie-order'), ...withdrawn])]
+  const missing = budget.ids.filter((_, project) => !order.includes(project))
+  if (missing.length > 0) throw usageError(shell`--tie-order: name every project, also ${missing.join(', ')}`)
+  return order
+}

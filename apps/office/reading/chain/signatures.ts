@@ -1,0 +1,53 @@
+/** Says who has signed an act of several registrars, and who must still sign it. */
+import { toHex } from '../../../../core/base/index.ts'
+import { type ElectionRecord, registrarsOf } from '../../../../core/ledger/index.ts'
+import { type AnyRequested, lapsesAt, outcomeOf, retractorsOf } from './standing.ts'
+
+export interface Signatures {
+  /** The public keys of the registrars that are known to have signed. */
+  readonly signed: readonly Uint8Array[]
+  /** The public keys of the registrars that can still sign. */
+  readonly awaited: readonly Uint8Array[]
+  /** Number of signatures that the act lacks. */
+  readonly missing: number
+  /** The time from which the act can no longer be signed, in milliseconds since 1970. */
+  readonly deadline: number | undefined
+}
+
+/** Returns the signatures of an act. `signers` are seats. */
+export function signaturesOf(
+  record: Pick<ElectionRecord, 'draft' | 'requests'>,
+  signers: readonly number[],
+  deadline?: number,
+): Signatures {
+  const registrars = registrarsOf(record)
+  return {
+    signed: registrars.filter((_, i) => signers.includes(i)),
+    awaited: registrars.filter((_, i) => !signers.includes(i)),
+    missing: Math.max(0, record.draft.registrarThreshold - signers.length),
+    deadline,
+  }
+}
+
+/** Returns the signatures under the parts of one request, which need not have a signature yet. */
+export function signaturesUnder(parts: readonly AnyRequested[], now: number = Date.now()): Signatures {
+  const each = parts.map((part) => {
+    const { record, request, signers, missing } = outcomeOf(part, now)
+    const leaving = request.change.kind === 'succeed' ? toHex(request.change.leaving) : undefined
+    const { awaited } = signaturesOf(record, [...signers, ...retractorsOf(part), ...(part.vacant ?? [])])
+    return {
+      ...signaturesOf(record, signers),
+      missing,
+      awaited: awaited.filter((key) => toHex(key) !== leaving),
+    }
+  })
+  const once = (keys: readonly Uint8Array[]): readonly Uint8Array[] => [
+    ...new Map(keys.map((key) => [toHex(key), key])).values(),
+  ]
+  return {
+    signed: once(each.flatMap(({ signed }) => signed)),
+    awaited: once(each.flatMap(({ awaited, missing }) => (missing > 0 ? awaited : []))),
+    missing: Math.max(0, ...each.map(({ missing }) => missing)),
+    deadline: Math.min(...parts.map(lapsesAt)),
+  }
+}

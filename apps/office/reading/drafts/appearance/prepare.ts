@@ -1,0 +1,125 @@
+/** Turns a clerk's file into one that an election may carry, or says why it cannot. */
+import { once } from 'node:events'
+import { type ImageMeta, imageMeta } from 'image-meta'
+import { ok, type Refusal, type Result, refuse } from '../../../../../core/base/index.ts'
+import { decodePicture, isPdf, type Picture } from '../../../../../core/election/files/index.ts'
+import { MAX_DOCUMENT_BYTES } from '../../../../../core/election/rules/index.ts'
+import { startThread } from '../../../../../node/thread.ts'
+import type { Conversion } from './convert.ts'
+import { CONVERSION_MS, FRAMES, PICTURE_FILE_BYTES_MAX, PIXELS_MAX } from './limits.ts'
+import { framesFit } from './webp.ts'
+
+export type FileRole = 'picture' | 'logo' | 'document'
+
+export interface PreparedFile {
+  readonly bytes: Uint8Array
+  readonly extension: 'jpg' | 'png' | 'pdf'
+}
+
+export type FileRefusal = Refusal<
+  | 'not-a-picture'
+  | 'picture-heic'
+  | 'picture-svg'
+  | 'too-many-pixels'
+  | 'file-too-large'
+  | 'picture-damaged'
+  | 'not-a-pdf'
+>
+
+const DAMAGED = refuse(
+  'picture-damaged',
+  'the picture is damaged or unusual; open it, and save it as a new JPEG',
+)
+
+/** How the accepted formats begin: JPEG, PNG, WebP. */
+const ACCEPTED = /^(?:\xff\xd8\xff|\x89PNG|RIFF.{4}WEBP)/s
+/** How other formats begin, so that a refusal can name them. */
+const OTHERS: readonly (readonly [RegExp, string, FileRefusal['code']?])[] = [
+  [/^.{4}ftypavi/s, 'an AVIF picture'],
+  [/^.{4}ftyp(?:he|m[is]f1)/s, 'a HEIC picture', 'picture-heic'],
+  [/^%PDF/, 'a PDF document'],
+  [/^GIF8/, 'a GIF picture'],
+  [/^BM/, 'a BMP picture'],
+  [/^(?:II\*|MM.\*)/s, 'a TIFF picture'],
+  [/<(?:!doctype )?html/i, 'an HTML page'],
+  [/<svg/i, 'an SVG drawing, which can contain programs', 'picture-svg'],
+]
+
+/** Checks a document, or decodes a picture and encodes it anew. */
+export async function prepareFile(
+  role: FileRole,
+  bytes: Uint8Array,
+): Promise<Result<PreparedFile, FileRefusal>> {
+  const most = role === 'document' ? MAX_DOCUMENT_BYTES : PICTURE_FILE_BYTES_MAX
+  if (bytes.length > most)
+    return refuse('file-too-large', `a ${role} may have at most ${most / 2 ** 20} MB; save a smaller one`)
+  if (role === 'document')
+    return isPdf(bytes)
+      ? ok({ bytes, extension: 'pdf' })
+      : refuse('not-a-pdf', 'this is no PDF document; export it as PDF')
+  const header = headerOf(bytes)
+  if (!header.ok) return header
+  const { orientation = 1 } = header.value
+  const conversion = { role, bytes, orientation: orientation <= 8 ? orientation : 1 }
+  const converted = (await withoutThread(conversion)) ?? (await onThread(conversion))
+  const picture = converted && decodePicture(converted)
+  return picture?.ok ? ok(asFile(picture.value)) : DAMAGED
+}
+
+export function asFile({ type, bytes }: Picture): PreparedFile {
+  return { bytes, extension: type === 'image/png' ? 'png' : 'jpg' }
+}
+
+/** Whether a file is a picture with the format and size that `prepareFile` gives it. */
+export function fitsFrame(role: FileRole, bytes: Uint8Array): boolean {
+  const picture = decodePicture(bytes)
+  if (role === 'document' || !picture.ok) return false
+  const { width, height } = picture.value
+  const frame = FRAMES[role]
+  return width <= frame.width && height <= frame.height && bytes.length <= frame.bytes
+}
+
+function headerOf(bytes: Uint8Array): Result<ImageMeta, FileRefusal> {
+  const start = String.fromCharCode(...bytes.subarray(0, 2048))
+  if (!ACCEPTED.test(start)) {
+    const [, name = 'no picture', code = 'not-a-picture'] = OTHERS.find(([sign]) => sign.test(start)) ?? []
+    return refuse(code, `this is ${name}; export the picture as JPEG or PNG`)
+  }
+  try {
+    const header = imageMeta(bytes)
+    const { width, height } = header
+    if (width * height <= PIXELS_MAX)
+      return header.type !== 'webp' || framesFit(bytes, header) ? ok(header) : DAMAGED
+    return refuse(
+      'too-many-pixels',
+      `the picture has ${width} × ${height} pixels; save it with at most ${PIXELS_MAX / 1e6} million`,
+    )
+  } catch {
+    return DAMAGED
+  }
+}
+
+/** Converts a small, plain picture, which takes less time than starting a thread; undefined for any other. */
+async function withoutThread(conversion: Conversion): Promise<Uint8Array | undefined> {
+  if (!fitsFrame(conversion.role, conversion.bytes)) return undefined
+  const { convert } = await import('./convert.ts')
+  try {
+    return convert(conversion)
+  } catch {
+    return undefined
+  }
+}
+
+async function onThread(conversion: Conversion): Promise<Uint8Array | undefined> {
+  const thread = startThread('picture-worker', import.meta.url, conversion)
+  const signal = AbortSignal.timeout(CONVERSION_MS)
+  try {
+    const [converted] = await once(thread, 'message', { signal })
+    return converted
+  } catch (error) {
+    if (signal.aborted) return undefined
+    throw error
+  } finally {
+    await thread.terminate()
+  }
+}

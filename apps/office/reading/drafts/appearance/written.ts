@@ -1,0 +1,173 @@
+/** Separates the appearance from the rest of a draft file, and makes the booklet. */
+import { win32 } from 'node:path'
+import { present, type Refusal, type Result } from '../../../../../core/base/index.ts'
+import { checkedJson, fault, object, text } from '../../../../../core/base/json/index.ts'
+import {
+  decodePicture,
+  encodeBooklet,
+  type Profile,
+  referenceTo,
+  statementIn,
+} from '../../../../../core/election/files/index.ts'
+import {
+  type Appearance,
+  type FileReference,
+  MAX_BOOKLET_BYTES,
+  type Organiser,
+  type QuestionAppearance,
+  type Translations,
+} from '../../../../../core/election/rules/index.ts'
+import type { NamesOf, Organiser as WrittenOrganiser, Profile as WrittenProfile } from '../file-types.ts'
+import { isFields } from '../rules.ts'
+import { translationsAmong } from '../translations.ts'
+import type { DraftFiles } from './load.ts'
+import type { FileRole } from './prepare.ts'
+
+/** The parts of a draft file that can hold its appearance. */
+export interface WrittenAppearance {
+  readonly organiser?: unknown
+  readonly questions: readonly unknown[]
+  readonly translations?: Translations | undefined
+}
+
+export interface SplitAppearance {
+  /** The written questions without the fields of the appearance. */
+  readonly questions: readonly unknown[]
+  /** Undefined if the file states none. */
+  readonly appearance: Appearance | undefined
+  readonly statements: readonly string[]
+  readonly files: readonly Uint8Array[]
+}
+
+interface Files {
+  /** Returns the prepared file at a written path. */
+  find(role: FileRole, path: unknown, where: string): Uint8Array
+  /** Adds a file to those that the draft carries. */
+  attach(file: Uint8Array): FileReference
+}
+
+/** Reads the appearance of a draft file whose files are `loaded`. `encodeCompanion` checks the other limits. */
+export function splitAppearance(
+  written: WrittenAppearance,
+  loaded: DraftFiles = new Map(),
+): Result<SplitAppearance, Refusal<'draft-invalid'>> {
+  const attached: Uint8Array[] = []
+  const files: Files = {
+    find: (role, path, where) =>
+      loaded.get(`${role} ${text(path, `${where}, ${role}`)}`) ??
+      fault(where, `the ${role} ${path} is missing`),
+    attach: (file) => {
+      attached.push(file)
+      return referenceTo(file)
+    },
+  }
+  return checkedJson('draft-invalid', () => {
+    const parts = written.questions.map((one, i) => splitQuestion(one, `question ${i + 1}`, files))
+    const profiles = parts.map((part) => part.profiles)
+    const statements = profiles.flat().flatMap(({ statement }) => statement ?? [])
+    const translations = translationsAmong(new Set(statements), written.translations)
+    const appearance = present({
+      organiser: written.organiser === undefined ? undefined : organiserOf(written.organiser, files),
+      questions: parts.some(({ own }) => hasFields(own)) ? parts.map(({ own }) => own) : undefined,
+      booklet: profiles.flat().some(hasFields) ? files.attach(bookletOf(profiles, translations)) : undefined,
+    })
+    const questions = parts.map(({ question }) => question)
+    return {
+      questions,
+      appearance: hasFields(appearance) ? appearance : undefined,
+      statements,
+      files: attached,
+    }
+  })
+}
+
+function hasFields(value: object): boolean {
+  return Object.keys(value).length > 0
+}
+
+function flagOf(json: unknown, where: string): true | undefined {
+  return json === undefined || typeof json === 'boolean'
+    ? json || undefined
+    : fault(where, 'write true or false')
+}
+
+function organiserOf(json: unknown, files: Files): Organiser {
+  if (typeof json === 'string') return { name: json }
+  const { name, colour, logo } = object(json, 'organiser', ['name'], [
+    'colour',
+    'logo',
+  ] satisfies NamesOf<WrittenOrganiser>)
+  return {
+    name: text(name, 'organiser, name'),
+    ...(colour !== undefined && { colour: typeof colour === 'string' ? colour.toLowerCase() : '' }),
+    ...(logo !== undefined && { logo: files.attach(files.find('logo', logo, 'organiser')) }),
+  }
+}
+
+function bookletOf(profiles: readonly (readonly Profile[])[], translations: Translations = {}): Uint8Array {
+  for (const [language, texts] of Object.entries(translations))
+    for (const [original, translated] of Object.entries(texts))
+      statementIn(translated, `translations.${language}, "${original.slice(0, 40)}"`)
+  const booklet = encodeBooklet({ profiles, translations })
+  return booklet.length <= MAX_BOOKLET_BYTES
+    ? booklet
+    : fault('statements and pictures', 'have more than 2 MB altogether; leave some pictures out')
+}
+
+function splitQuestion(
+  written: unknown,
+  where: string,
+  files: Files,
+): { readonly question: unknown; readonly own: QuestionAppearance; readonly profiles: readonly Profile[] } {
+  if (!isFields(written)) return { question: written, own: {}, profiles: [] }
+  const { randomOrder, document, ...question }: Record<string, unknown> = written
+  const profiles: Profile[] = []
+  const nameOf = (answer: unknown): unknown => {
+    profiles.push(isFields(answer) ? profileOf(answer, `${where}, answer ${profiles.length + 1}`, files) : {})
+    return isFields(answer) ? answer.name : answer
+  }
+  const listOf = (list: unknown): unknown => {
+    if (!isFields(list) || !Array.isArray(list.candidates)) return list
+    const { candidates, ...head } = list
+    return { name: nameOf(head), candidates: candidates.map(nameOf) }
+  }
+  if (Array.isArray(question.lists)) question.lists = question.lists.map(listOf)
+  else if (Array.isArray(question.answers)) question.answers = question.answers.map(nameOf)
+  const having = (part: keyof Profile): readonly number[] | undefined => {
+    const answers = profiles.flatMap((profile, answer) => (profile[part] === undefined ? [] : answer))
+    return answers.length === 0 ? undefined : answers
+  }
+  const own = present({
+    randomOrder: flagOf(randomOrder, `${where}, randomOrder`),
+    document: document === undefined ? undefined : documentOf(document, where, files),
+    statements: having('statement'),
+    pictures: having('picture'),
+  })
+  return { question, own, profiles }
+}
+
+function profileOf(json: object, where: string, files: Files): Profile {
+  if (!('name' in json)) fault(where, 'must be a text, in quotes if it has a colon, or have a "name"')
+  const { statement = '', picture: path } = object(json, where, ['name'], [
+    'statement',
+    'picture',
+  ] satisfies NamesOf<WrittenProfile>)
+  const picture = path === undefined ? undefined : decodePicture(files.find('picture', path, where))
+  if (picture?.ok === false) fault(where, picture.error.detail)
+  return present({
+    statement: statement === '' ? undefined : statementIn(statement, `${where}, statement`),
+    picture: picture?.value,
+  })
+}
+
+function documentOf(json: unknown, where: string, files: Files): QuestionAppearance['document'] {
+  const { file: path, name } = object(
+    isFields(json) ? json : { file: json },
+    `${where}, document`,
+    ['file'],
+    ['name'],
+  )
+  const file = files.attach(files.find('document', path, where))
+  // Windows' rules know both separators of paths.
+  return { name: text(name ?? win32.parse(String(path)).name, `${where}, document, name`), file }
+}

@@ -1,0 +1,266 @@
+/**
+ * Writes a published election as a draft file again, so that its administrator can correct it.
+ *
+ * A meeting has no copy, and must be drafted anew. The copy of a whole poll needs new letters. Cancelling the
+ * original does not cancel its exchanges of credentials.
+ */
+
+import { readDescription, splitTelephone, withoutTelephone } from '../../../../client/index.ts'
+import { equalBytes, isoTime, present, toHex } from '../../../../core/base/index.ts'
+import { type AnyQuestion, anyQuestionsJson, isLists, isNumbers } from '../../../../core/election/index.ts'
+import { exchangeIn, statedMethod } from '../../../../core/election/internal.ts'
+import type { Majority, QuestionRule, Quorum, Share } from '../../../../core/election/rules/index.ts'
+import {
+  type AccompaniedDraft,
+  applies,
+  canBeCopied,
+  closingOf,
+  companionOf,
+  type ElectionRecord,
+  type Genesis,
+  hasFinalTally,
+  haveSameTexts,
+  isVoid,
+  keepsOfficers,
+  membershipOf,
+  namedMakerOf,
+  type Party,
+  presentDraft,
+  provisionsOf,
+  type WithCompanion,
+} from '../../../../core/ledger/index.ts'
+import { writtenDuration } from './provisions.ts'
+import { baseWords, COMPARISON_WORDS, QUORUM_WORDS, writtenVotes } from './shares.ts'
+
+type Fields = Readonly<Record<string, unknown>>
+type Parties = Pick<Genesis, 'registrars' | 'trustees'>
+
+/** Returns the uuid that a copy of `record` must correct. A copy without a roll never replaced its original. */
+export function originalOf(record: ElectionRecord): string {
+  const { corrects } = companionOf(record)
+  return corrects !== undefined && record.roll === undefined ? corrects : record.draft.uuid
+}
+
+/** Returns the JSON of a draft file that corrects an election. Its opening may have passed. */
+export function copyOf(record: ElectionRecord, genesis: Parties): Fields {
+  return {
+    corrects: originalOf(record),
+    ...contentFields(record),
+    ...officerFields(record, genesis),
+  }
+}
+
+/** Returns the JSON of a poll's draft file. It has no `corrects`, which can only name one election. */
+export function pollCopyOf(
+  name: string,
+  electorates: readonly { readonly name: string; readonly record: ElectionRecord }[],
+  genesis: Parties,
+): Fields {
+  return {
+    ...contentFields(electorates[0]!.record),
+    name,
+    electorates: electorates.map((one) => ({
+      name: one.name,
+      ...officerFields(one.record, genesis),
+    })),
+  }
+}
+
+/** Says why the ledger would refuse `draft` as the copy of `record`, so that no exchange is left over. */
+export function correctionFault(
+  record: ElectionRecord,
+  draft: AccompaniedDraft,
+  { administrator, version }: { readonly administrator: Uint8Array; readonly version: number },
+): string | undefined {
+  const isSame = keepsOfficers({ administrator, draft }, record, version)
+  const others = applies('pollCopies', version)
+    ? ' or other registrars'
+    : ', other registrars or other trustees'
+  const keepsTexts = record.ending?.electorates === undefined || haveSameTexts(record, { ...draft, draft })
+  const original = originalOf(record)
+  return (
+    whyUncorrectable(record) ??
+    (original === record.draft.uuid
+      ? undefined
+      : `is a copy without a roll; name its original, ${original}`) ??
+    (isSame ? undefined : `has another administrator${others}; a copy keeps them`) ??
+    (keepsTexts
+      ? undefined
+      : 'is an electorate, so its copy must keep its description, translations, statements and files')
+  )
+}
+
+/** Whether a copy names another maker than the publisher of the original's roll, who has its codes. */
+export function changesMaker({ roll }: ElectionRecord, copy: WithCompanion): boolean {
+  const maker = namedMakerOf(copy)
+  return roll !== undefined && maker !== undefined && !equalBytes(maker, roll.registrar)
+}
+
+/** Says why no copy can correct an election, as the end of a sentence; undefined if one can. */
+export function whyUncorrectable(record: ElectionRecord): string | undefined {
+  if (exchangeIn(record.draft.questions) !== undefined) return 'is an exchange; copy its election'
+  if (membershipOf(record)?.series.kind === 'meeting')
+    return 'belongs to a meeting; word a new motion instead'
+  if (hasFinalTally(record) && !canBeCopied(record))
+    return 'has reached its count; draft a new election instead'
+  const command = record.roll === undefined ? 'psephos election withdraw' : 'psephos change cancel'
+  if (!isVoid(record)) return `is not cancelled; first give ${command}`
+  const successor = record.course?.successor
+  return successor && `is corrected already by election ${successor}`
+}
+
+/** Returns the fields of a draft file that say what is asked, and when. */
+export function contentFields(record: ElectionRecord): Fields {
+  const { draft } = record
+  const { rules, translations, timeZone } = companionOf(record)
+  const { spares, withdrawals, oneBallot, returnCodes, paper, release, releaseMs, countMs, leastBallots } =
+    provisionsOf(record)
+  const { description, telephone } = splitTelephone(readDescription(draft.description).text)
+  const { eligible, weightScale } = rules ?? {}
+  return present({
+    name: draft.name,
+    description,
+    telephone,
+    questions: draft.questions.map((one, i) => ({
+      ...questionFields(one),
+      ...ruleFields(one, rules?.questions[i], weightScale),
+    })),
+    quorum: rules?.quorum && quorumText(rules.quorum, weightScale),
+    eligible: eligible && { ...eligible, weight: writtenVotes(eligible.weight, weightScale) },
+    weightScale,
+    timeZone,
+    opensAt: isoTime(draft.opensAt),
+    ...closingFields(record),
+    spares,
+    withdrawals,
+    oneBallot,
+    returnCodes,
+    votingOnPaper: spares === undefined && paper === undefined ? returnCodes : undefined,
+    paper,
+    release: release ?? (paper ? false : undefined),
+    ...(provisionsOf(record).reconcile
+      ? { reconcile: true }
+      : { releaseWithin: releaseMs && writtenDuration(releaseMs) }),
+    countWithin: countMs && writtenDuration(countMs),
+    leastBallots,
+    maker: provisionsOf(record).maker,
+    translations: translations && withoutTelephone(translations, description, telephone),
+    administrator: draft.administratorName,
+  })
+}
+
+function closingFields(record: ElectionRecord): Fields {
+  const closesAt = closingOf(record)
+  const {
+    earliest = closesAt,
+    latest = closesAt,
+    reopenMs = 0,
+    leastVoters,
+  } = provisionsOf(record).closing ?? {}
+  const reopenWithin = writtenDuration(reopenMs, 'm')
+  return {
+    closesAt: isoTime(closesAt),
+    ...(earliest < record.draft.closesAt &&
+      earliest < closesAt && { earliestClosing: isoTime(earliest), leastVoters }),
+    ...(latest > closesAt && { latestClosing: isoTime(latest), ...(reopenMs > 0 && { reopenWithin }) }),
+  }
+}
+
+function officerFields(record: ElectionRecord, { registrars, trustees }: Parties): Fields {
+  const draft = presentDraft(record)
+  const maker = namedMakerOf(record)
+  const nameIn = (parties: readonly Party[], key: Uint8Array): string | undefined =>
+    parties.find(({ publicKey }) => toHex(publicKey) === toHex(key))?.name
+  const trustee = ({ name, publicKey }: Party): unknown =>
+    nameIn(trustees, publicKey) ?? { name, publicKey: toHex(publicKey) }
+  return present({
+    credentialAuthority: draft.credentialAuthorityName,
+    registrars: draft.registrars.map((key) => nameIn(registrars, key) ?? toHex(key)),
+    registrarThreshold: draft.registrarThreshold,
+    maker: maker && (nameIn(registrars, maker) ?? toHex(maker)),
+    trustees: draft.trustees.map(trustee),
+    trusteeThreshold: draft.trusteeThreshold,
+    mandatoryTrustees: draft.mandatoryTrustees.map(trustee),
+  })
+}
+
+function questionFields(asked: AnyQuestion): Fields {
+  const { question, answers } = asked
+  if (isLists(asked))
+    return { question, lists: asked.answers.map(([name, ...candidates]) => ({ name, candidates })) }
+  if (!isNumbers(asked))
+    return present({ question, answers, min: asked.min, max: asked.max, blank: asked.blank })
+  const stated = statedMethod(asked)
+  if (stated === undefined) return (JSON.parse(anyQuestionsJson([asked])) as readonly Fields[])[0]!
+  const { method, settings, grades, isBlankAllowed } = stated
+  return present({
+    question,
+    answers,
+    method,
+    seats: settings.seats,
+    grades: grades.length > 0 ? grades : undefined,
+    points: settings.most,
+    ties: settings.looksBack ? 'earlier-rounds' : undefined,
+    tieOrder: settings.tieOrder?.map((answer) => answers[answer]),
+    lot: stated.hasLot,
+    blank: isBlankAllowed,
+  })
+}
+
+/** Writes a rule in the form that `rules.ts` reads. */
+function ruleFields(question: AnyQuestion, rule: QuestionRule = { kind: 'none' }, scale?: number): Fields {
+  const names = question.answers.map((answer) => [answer].flat()[0]!)
+  const tieOrder = 'tieOrder' in rule ? rule.tieOrder.map((answer) => names[answer]) : undefined
+  const cannotWin = 'cannotWin' in rule ? rule.cannotWin.map((answer) => names[answer]) : undefined
+  switch (rule.kind) {
+    case 'none':
+      return {}
+    case 'ranked':
+      return { mistakes: rule.mistakes }
+    case 'motion':
+      return {
+        motion: { for: names[rule.yes], against: names[rule.no] },
+        majority: rule.majorities.map(majorityText),
+      }
+    case 'seats':
+      return present({
+        seats: rule.seats,
+        majority: rule.majority && majorityText(rule.majority),
+        tieOrder,
+        cannotWin,
+      })
+    case 'lists': {
+      const { seats, method, candidates, unfilled } = rule
+      const threshold = rule.threshold && majorityText(rule.threshold)
+      return present({
+        seats,
+        method,
+        threshold,
+        ...(isLists(question) && { candidates, unfilled }),
+        tieOrder,
+        cannotWin,
+      })
+    }
+    case 'budget': {
+      const { amount, currency, tooCostly } = rule
+      const minimumVotes = rule.minimumVotes && writtenVotes(rule.minimumVotes, scale)
+      const costs = Object.fromEntries(names.map((name, k) => [name, rule.costs[k]]))
+      return present({ budget: amount, currency, costs, tooCostly, minimumVotes, tieOrder, cannotWin })
+    }
+  }
+}
+
+function shareText({ comparison, numerator, denominator }: Share): string {
+  const amount = denominator === 100 ? `${numerator}%` : `${numerator}/${denominator}`
+  return `${COMPARISON_WORDS[comparison]} ${amount}`
+}
+
+function majorityText(share: Share | Majority): string {
+  return 'base' in share ? `${shareText(share)} ${baseWords(share.base)}` : shareText(share)
+}
+
+function quorumText({ counts, needs }: Quorum, scale?: number): string {
+  return typeof needs === 'number'
+    ? `at least ${counts === 'weights' ? writtenVotes(needs, scale) : needs} ${QUORUM_WORDS.fixed[counts]}`
+    : `${shareText(needs)} ${QUORUM_WORDS.share[counts]}`
+}

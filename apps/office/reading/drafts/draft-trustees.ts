@@ -1,0 +1,145 @@
+/**
+ * Reads the trustees in a draft file. The file lists a trustee of the network by name, and an outside trustee
+ * by its card. The card is either the `{"name", "publicKey"}` object that `psephos trustee init` prints, or
+ * the signed card that `psephos init` creates.
+ *
+ * If the file has no `trustees` field, it defaults to all the network's trustees except those in
+ * `mandatoryTrustees`. Listing a trustee in both fields is an error.
+ */
+
+import { quorum } from '../../../../consensus/index.ts'
+import { fromHex, ok, type Refusal, type Result, refuse, toHex } from '../../../../core/base/index.ts'
+import { isStrictPublicKey, PUBLIC_KEY_BYTES } from '../../../../core/crypto/index.ts'
+import type { ElectionDraft, Genesis, Party } from '../../../../core/ledger/index.ts'
+import { type TrusteeCard, trusteeOf } from '../../../../node/home/card.ts'
+
+/**
+ * The name of one of the network's trustees, or an outside trustee's card. If the card is signed, its
+ * signature has not been verified yet.
+ */
+export type TrusteeItem = string | TrusteeCard | { readonly office: 'validator' }
+
+/** The fields of a draft file that name trustees. */
+export interface TrusteeFields {
+  readonly trustees?: readonly TrusteeItem[] | undefined
+  readonly trusteeThreshold?: number | undefined
+  readonly mandatoryTrustees?: readonly TrusteeItem[] | undefined
+}
+
+type DraftTrustees = Pick<ElectionDraft, 'mandatoryTrustees' | 'trustees' | 'trusteeThreshold'>
+type DraftRefusal = Refusal<'draft-invalid'>
+
+/**
+ * Reads the trustees in a draft file and fills in defaults. Checking the ledger's limits is left to
+ * `checkDraft`.
+ */
+export function readTrustees(file: TrusteeFields, genesis: Genesis): Result<DraftTrustees, DraftRefusal> {
+  const mandatory = partiesOf('mandatoryTrustees', file.mandatoryTrustees ?? [], genesis)
+  if (!mandatory.ok) return mandatory
+  const others = othersOf(file, mandatory.value, genesis)
+  if (!others.ok) return others
+  const [mandatoryTrustees, trustees] = [mandatory.value, others.value]
+  const twice = repeated([...mandatoryTrustees, ...trustees])
+  if (twice !== undefined)
+    return refuse('draft-invalid', `"trustees": ${twice}; do not list mandatory trustees again`)
+  if (mandatoryTrustees.length + trustees.length === 0) {
+    const reason = genesis.trustees.length === 0 ? ', since the network has none' : ''
+    return refuse(
+      'draft-invalid',
+      `"trustees": nobody would hold the key; name at least one trustee${reason}`,
+    )
+  }
+  const preset = trustees.length === 0 ? 0 : quorum(trustees.length)
+  const trusteeThreshold = file.trusteeThreshold ?? preset
+  if (trustees.length === 0 && trusteeThreshold !== 0)
+    return refuse(
+      'draft-invalid',
+      `"trusteeThreshold" is ${trusteeThreshold}, but all trustees are mandatory; ` +
+        'leave it out, or also name other trustees in "trustees"',
+    )
+  if (trustees.length > 0 && (trusteeThreshold < 1 || trusteeThreshold > trustees.length))
+    return refuse(
+      'draft-invalid',
+      `"trusteeThreshold" is ${trusteeThreshold}; it must be a whole number from 1 to ` +
+        `${trustees.length}, and says how many of the ${trustees.length} trustees decrypt together`,
+    )
+  return ok({ mandatoryTrustees, trustees, trusteeThreshold })
+}
+
+function othersOf(
+  { trustees }: TrusteeFields,
+  mandatory: readonly Party[],
+  genesis: Genesis,
+): Result<readonly Party[], DraftRefusal> {
+  if (trustees !== undefined) return partiesOf('trustees', trustees, genesis)
+  const taken = new Set(mandatory.map(({ publicKey }) => toHex(publicKey)))
+  return ok(genesis.trustees.filter(({ publicKey }) => !taken.has(toHex(publicKey))))
+}
+
+function partiesOf(
+  field: string,
+  items: readonly TrusteeItem[],
+  genesis: Genesis,
+): Result<readonly Party[], DraftRefusal> {
+  const parties: Party[] = []
+  for (const item of items) {
+    const party = typeof item === 'string' ? namedParty(field, item, genesis) : cardParty(field, item)
+    if (!party.ok) return party
+    parties.push(party.value)
+  }
+  const twice = repeated(parties)
+  return twice === undefined ? ok(parties) : refuse('draft-invalid', `"${field}": ${twice}`)
+}
+
+/**
+ * Finds a party by its key or its name. Keys are tried first, because a name can look like another party's
+ * key.
+ */
+export function partyCalled(text: string, parties: readonly Party[]): Party | undefined {
+  return parties.find((one) => toHex(one.publicKey) === text) ?? parties.find((one) => one.name === text)
+}
+
+function namedParty(field: string, name: string, { trustees }: Genesis): Result<Party, DraftRefusal> {
+  const party = partyCalled(name, trustees)
+  if (party !== undefined) return ok(party)
+  const known = trustees.length === 0 ? 'none' : trustees.map((one) => one.name).join(', ')
+  return refuse(
+    'draft-invalid',
+    `"${field}": the network has no trustee "${name}"; it has ${known}; ` +
+      'name a trustee from outside the network by its card, {"name": "...", "publicKey": "..."}',
+  )
+}
+
+function cardParty(field: string, item: Exclude<TrusteeItem, string>): Result<Party, DraftRefusal> {
+  const card = 'office' in item ? trusteeOf(item) : item
+  if (card === undefined)
+    return refuse(
+      'draft-invalid',
+      `"${field}": a card was changed after its institution signed it; copy card.json again`,
+    )
+  const { name, publicKey } = card
+  const key = fromHex(publicKey.toLowerCase(), PUBLIC_KEY_BYTES)
+  // About half of all mistyped keys are not valid Ed25519 keys, so this check catches many typing errors. A
+  // trustee with a wrong key could not take part in the key ceremony.
+  return key !== undefined && isStrictPublicKey(key)
+    ? ok({ name, publicKey: key })
+    : refuse(
+        'draft-invalid',
+        `"${field}": the publicKey of "${name}" is not an Ed25519 key of 64 hexadecimal digits; ` +
+          "compare it with the trustee's card",
+      )
+}
+
+/** Returns an error message if a name or a key appears twice. */
+function repeated(parties: readonly Party[]): string | undefined {
+  const names = new Set<string>()
+  const keys = new Map<string, string>()
+  for (const { name, publicKey } of parties) {
+    if (names.has(name)) return `"${name}" is named twice`
+    const twin = keys.get(toHex(publicKey))
+    if (twin !== undefined) return `"${twin}" and "${name}" have the same key`
+    names.add(name)
+    keys.set(toHex(publicKey), name)
+  }
+  return undefined
+}

@@ -1,0 +1,64 @@
+/**
+ * Checks that a draft states its eligible voters if a rule needs them. A roll that has only the voters who
+ * enrol or exchange a ticket would make a quorum or a majority of all voters too easy to reach.
+ */
+
+import { dependsOnEligible } from '../../../../client/rules/index.ts'
+import { ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
+import type { Rules } from '../../../../core/election/rules/index.ts'
+import type { ExchangeFields } from './exchange-field.ts'
+import { writtenVotes } from './shares.ts'
+
+/**
+ * Refuses rules whose `eligible` is missing although there are exchanges, or is less than the draft's voters.
+ * `exchanges` has an item for each electorate with exchanges. `listed` has the weights on the list of voters.
+ */
+export function checkEligible(
+  rules: Rules | undefined,
+  exchanges: readonly ExchangeFields[],
+  listed: readonly bigint[] = [],
+): Result<undefined, Refusal<'draft-invalid'>> {
+  if (rules === undefined || !dependsOnEligible(rules)) return ok(undefined)
+  const { eligible } = rules
+  if (eligible === undefined && exchanges.length === 0) return ok(undefined)
+  if (eligible === undefined)
+    return refuse(
+      'draft-invalid',
+      'a rule refers to all eligible voters, but the roll will only have those who take part in the ' +
+        'exchange; say how many may vote, such as eligible: 240, or eligible: {people: 240, weight: 900}',
+    )
+  const weight = listed.reduce((sum, one) => sum + Number(one), 0)
+  if (eligible.people < listed.length || eligible.weight < weight)
+    return refuse(
+      'draft-invalid',
+      'the list has more voters or weight; ' +
+        `write eligible: {people: ${listed.length}, weight: ${writtenVotes(weight, rules.weightScale)}}`,
+    )
+  if (rules.weightScale === undefined && eligible.weight === eligible.people && exchanges.some(hasWeights))
+    return refuse(
+      'draft-invalid',
+      `the voters have weights, so state their sum: eligible: {people: ${eligible.people}, weight: SUM}`,
+    )
+  return ok(undefined)
+}
+
+function hasWeights({ weights = [] }: ExchangeFields): boolean {
+  return (Array.isArray(weights) ? weights : Object.keys(weights)).some((weight) => Number(weight) !== 1)
+}
+
+/** Refuses a fixed quorum in another unit than the list, such as 500 for shares that are written 125/1000. */
+export function checkQuorumUnit(
+  rules: Rules | undefined,
+  listed: readonly bigint[] | undefined,
+): Result<undefined, Refusal<'draft-invalid'>> {
+  const { quorum, weightScale, eligible } = rules ?? {}
+  if (!listed || !weightScale || quorum?.counts !== 'weights' || typeof quorum.needs !== 'number')
+    return ok(undefined)
+  const total = eligible?.weight ?? listed.reduce((sum, one) => sum + Number(one), 0)
+  if (quorum.needs <= total) return ok(undefined)
+  return refuse(
+    'draft-invalid',
+    `"quorum": all voters together have a weight of only ${writtenVotes(total, weightScale)}; ` +
+      'write a lower number, or a share such as "at least 1/2 of total weight"',
+  )
+}

@@ -1,0 +1,103 @@
+/**
+ * Reads the `exchange` field of a draft file. This field says whether voters exchange their tickets for
+ * credentials before the election, which hides who votes. In a poll, each electorate has its own exchanges,
+ * and the file can give the number of voters for each electorate.
+ */
+import * as z from 'zod'
+import { ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
+import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
+import type { ExchangeSize, ExchangeTimes, FieldsOf } from './file-types.ts'
+
+const VOTERS = z.int().min(1).max(MAX_VOTERS)
+const TIMES = z.strictObject({
+  opensAt: z.string().optional(),
+  closesAt: z.string().optional(),
+} satisfies FieldsOf<ExchangeTimes>)
+const VOTES = z.string().regex(/^\d+(?:[.,/]\d+)?$/)
+const WEIGHT = z.union([z.number().positive().max(Number(MAX_TOTAL_WEIGHT)), VOTES])
+const SIZES = z.strictObject({
+  voters: VOTERS.optional(),
+  weights: z.union([z.array(WEIGHT).min(1), z.record(VOTES, VOTERS)]).optional(),
+} satisfies FieldsOf<ExchangeSize>)
+const FIELD = z.union([
+  z.boolean(),
+  z.strictObject({ ...TIMES.shape, ...SIZES.shape, reserve: z.union([z.boolean(), TIMES]).optional() }),
+])
+
+/** Opening and closing times as they are written in the file, not yet parsed. */
+export type WrittenTimes = Readonly<z.infer<typeof TIMES>>
+
+/** The number of voters and their weights, as the draft file states them. */
+interface Sizes {
+  /** The number of voters, if all have the same weight. */
+  readonly voters?: number | undefined
+  /** A list of the weights, or the number of voters for each weight. */
+  readonly weights?: readonly (number | string)[] | Readonly<Record<string, number>> | undefined
+}
+
+/** The `exchange` field of a draft file, after validation against its schema. */
+export interface ExchangeFields extends WrittenTimes, Sizes {
+  readonly reserve?: boolean | WrittenTimes | undefined
+}
+
+/** A draft file, split into the settings of its exchanges and the rest. */
+export interface DividedFile {
+  readonly draft: unknown
+  /** Undefined if there are no exchanges. */
+  readonly exchange?: ExchangeFields
+  /** The settings for each electorate of a poll, in the order of the file. */
+  readonly ofElectorates?: readonly ExchangeFields[]
+}
+
+type FieldRefusal = Refusal<'draft-invalid'>
+
+/**
+ * Removes the field `exchange` from a parsed draft file and from its electorates. Returns the remaining draft
+ * and the removed settings.
+ */
+export function withoutExchange(json: unknown): Result<DividedFile, FieldRefusal> {
+  if (typeof json !== 'object' || json === null || !('exchange' in json)) return ok({ draft: json })
+  const { exchange: written, ...draft } = json
+  const read = FIELD.safeParse(written)
+  if (!read.success)
+    return refuse(
+      'draft-invalid',
+      '"exchange" is true, or has any of opensAt, closesAt, voters (their number), weights (such as {1: ' +
+        '240, 5: 30}: the weight, and how many have it) and reserve (false, or its opensAt and closesAt)',
+    )
+  if (read.data === false) return ok({ draft })
+  const exchange = read.data === true ? {} : read.data
+  if (!('electorates' in draft) || !Array.isArray(draft.electorates)) return ok({ draft, exchange })
+  const electorates: unknown[] = []
+  const ofElectorates: ExchangeFields[] = []
+  for (const one of draft.electorates as readonly unknown[]) {
+    const divided = ofElectorate(one, exchange)
+    if (!divided.ok) return divided
+    electorates.push(divided.value.draft)
+    ofElectorates.push(divided.value.exchange)
+  }
+  return ok({ draft: { ...draft, electorates }, exchange, ofElectorates })
+}
+
+/**
+ * Removes the `exchange` field from an electorate, and returns the electorate's exchange settings. An
+ * electorate may override the poll's `voters` and `weights`, but not its times.
+ */
+function ofElectorate(
+  electorate: unknown,
+  { voters, weights, ...times }: ExchangeFields,
+): Result<Required<Pick<DividedFile, 'draft' | 'exchange'>>, FieldRefusal> {
+  const common = { ...times, voters, weights }
+  if (typeof electorate !== 'object' || electorate === null || !('exchange' in electorate))
+    return ok({ draft: electorate, exchange: common })
+  const { exchange, ...draft } = electorate
+  const sizes = SIZES.safeParse(exchange)
+  const quotedName = JSON.stringify('name' in draft ? draft.name : '')
+  return sizes.success
+    ? ok({ draft, exchange: { ...times, ...sizes.data } })
+    : refuse(
+        'draft-invalid',
+        `"exchange" of electorate ${quotedName} has voters (their number) or weights (such as {1: ` +
+          '240, 5: 30}); times and reserve are the same for all electorates',
+      )
+}

@@ -1,0 +1,140 @@
+/**
+ * Reads the draft file of several ballot papers. It looks like an election's draft file, with a list `papers`
+ * instead of `questions`. Times, registrars, trustees and provisions are the same for all papers.
+ */
+
+import * as z from 'zod'
+import { bigEndian, ok, type Refusal, type Result, refuse, utf8 } from '../../../../core/base/index.ts'
+import { sha256 } from '../../../../core/crypto/index.ts'
+import { base58Digits } from '../../../../core/election/index.ts'
+import { MAX_SERIES, type PaperSeries } from '../../../../core/election/rules/index.ts'
+import { type AccompaniedDraft, companionOf, memberUuid, seriesId } from '../../../../core/ledger/index.ts'
+import { bookletIn } from './appearance/text.ts'
+import { type DraftSurroundings, readDraft } from './draft-file.ts'
+import type { BallotPaper, FieldsOf } from './file-types.ts'
+import { shortTexts, TRANSLATIONS_FIELD, translationsAmong } from './translations.ts'
+
+const NONCE_LENGTH = 22
+
+const VALUE = z.union([z.string(), z.number()]).transform(String)
+const FOR_ADVICE = 'name one column of the list of voters and its values, such as { Ward: [3, 4] }'
+const AUDIENCE = z
+  .record(z.string(), z.union([VALUE, z.array(VALUE)], FOR_ADVICE), FOR_ADVICE)
+  .transform((columns) => Object.entries(columns).map(([column, all]) => ({ column, values: [all].flat() })))
+  .refine((audiences) => audiences.length === 1, FOR_ADVICE)
+
+const PAPER = z.strictObject({
+  name: z.string(),
+  for: AUDIENCE.optional(),
+  description: z.string().optional(),
+  questions: z.array(z.unknown()),
+  quorum: z.unknown().optional(),
+  eligible: z.unknown().optional(),
+} satisfies FieldsOf<BallotPaper>)
+
+const absent = (error: string): z.ZodType<undefined> => z.undefined({ error }).optional()
+const COUNT_ADVICE = `write from 2 to ${MAX_SERIES} ballot papers`
+const FILE = z.looseObject({
+  name: z.string(),
+  papers: z.array(PAPER).min(2, COUNT_ADVICE).max(MAX_SERIES, COUNT_ADVICE),
+  nonce: VALUE.optional(),
+  translations: TRANSLATIONS_FIELD,
+  uuid: absent('leave it out: psephos computes the uuids of ballot papers from the file'),
+  questions: absent('move them into one of the papers'),
+  eligible: absent('move it into the papers, because each has its own voters'),
+  electorates: absent('leave them out, and say with "for" who gets each paper'),
+  corrects: absent('a copy corrects a single paper; see psephos election copy'),
+  exchange: absent('several ballot papers need voting codes from a registrar; leave it out'),
+})
+
+/** Ballot papers before they are drafted. */
+export interface PlannedPapers {
+  readonly id: string
+  readonly series: PaperSeries
+  readonly drafts: readonly AccompaniedDraft[]
+  /** For each paper, the JSON of an ordinary draft file. */
+  readonly files: readonly object[]
+}
+
+/** The network and the administrator, on which the id of a series depends. */
+export interface Origin {
+  readonly networkId: Uint8Array
+  readonly administrator: Uint8Array
+}
+
+type Planned<T> = Result<T, Refusal<'draft-invalid'>>
+
+export function isPapersFile(json: unknown): boolean {
+  return typeof json === 'object' && json !== null && 'papers' in json
+}
+
+/**
+ * Turns the JSON of a draft file into a draft for each paper. The same file with the same times gives the
+ * same uuids, so that an interrupted command can be repeated.
+ */
+export function planPapers(
+  json: unknown,
+  origin: Origin,
+  surroundings: DraftSurroundings,
+): Planned<PlannedPapers> {
+  const parsed = FILE.safeParse(json)
+  if (!parsed.success) {
+    const [issue] = parsed.error.issues
+    return refuse('draft-invalid', `"${issue?.path.join('.') || 'papers'}": ${issue?.message}`)
+  }
+  const { papers, translations, nonce: _, ...common } = parsed.data
+  const untranslated = papers.map(({ for: _, ...own }) => ({ ...common, ...own }))
+  const alone = draftsOf(untranslated, () => surroundings)
+  if (!alone.ok) return alone
+  const texts = untranslated.map((file, i) => textsOf(file, alone.value[i]!))
+  const originals = Object.values(translations ?? {}).flatMap(Object.keys)
+  const stray = originals.find((original) => !texts.some((own) => own.has(original)))
+  if (stray !== undefined)
+    return refuse(
+      'draft-invalid',
+      `"translations": no ballot paper has the text "${stray}"; correct or remove it`,
+    )
+  const files = untranslated.map((file, i) => ({
+    ...file,
+    translations: translationsAmong(texts[i]!, translations),
+  }))
+  const first = alone.value[0]!
+  // The companions cover the contents of pictures and documents, of which the file has only the paths.
+  const companions = alone.value.filter((draft) => draft.files).map((draft) => draft.companion)
+  const content = JSON.stringify([parsed.data, first.opensAt, first.closesAt, ...companions])
+  const series: PaperSeries = {
+    kind: 'papers',
+    name: common.name,
+    nonce: base58Digits(bigEndian(sha256(utf8(content))), NONCE_LENGTH),
+    papers: papers.map(({ name }) => name),
+    audiences: papers.map((paper) => paper.for?.[0] ?? null),
+  }
+  const id = seriesId(origin.networkId, origin.administrator, first, series)
+  const drafts = draftsOf(files, (i) => ({ ...surroundings, series, newUuid: () => memberUuid(id, i) }))
+  return drafts.ok ? ok({ id, series, drafts: drafts.value, files }) : drafts
+}
+
+function draftsOf(
+  files: readonly { readonly name: string }[],
+  surroundingsOf: (paper: number) => DraftSurroundings,
+): Planned<readonly AccompaniedDraft[]> {
+  const drafts: AccompaniedDraft[] = []
+  for (const [i, file] of files.entries()) {
+    const draft = readDraft(file, surroundingsOf(i))
+    if (!draft.ok) return refuse('draft-invalid', `paper "${file.name}": ${draft.error.detail}`)
+    drafts.push(draft.value)
+  }
+  return ok(drafts)
+}
+
+function textsOf(
+  { description = '' }: { readonly description?: string | undefined },
+  draft: AccompaniedDraft,
+): ReadonlySet<string> {
+  const statements =
+    bookletIn(draft)
+      ?.profiles.flat()
+      .flatMap(({ statement }) => statement ?? []) ?? []
+  const { appearance } = companionOf({ ...draft, draft })
+  return new Set([...shortTexts({ ...draft, description }, appearance), ...statements])
+}

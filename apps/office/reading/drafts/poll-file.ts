@@ -1,0 +1,101 @@
+/**
+ * Reads the draft file of a poll. It looks like an election's draft file, with an added `electorates` list.
+ * Each item in the list is either a name, or an object with a name and the electorate's own registrars,
+ * maker, printer, trustees and thresholds. Questions, rules, texts and times are the same for all of them.
+ */
+import * as z from 'zod'
+import { ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
+import {
+  type AccompaniedDraft,
+  checkDraft,
+  type IdentifiedPoll,
+  type PollNames,
+  pollDrafts,
+  pollFault,
+  provisionsOf,
+} from '../../../../core/ledger/index.ts'
+import { type DraftSurroundings, readDraft } from './draft-file.ts'
+import type { Electorate, FieldsOf } from './file-types.ts'
+
+/** The fields of a draft that an electorate may set for itself. */
+const OWN = z.strictObject({
+  name: z.string(),
+  registrars: z.unknown(),
+  registrarThreshold: z.unknown(),
+  maker: z.unknown(),
+  printer: z.unknown(),
+  trustees: z.unknown(),
+  trusteeThreshold: z.unknown(),
+  mandatoryTrustees: z.unknown(),
+  credentialAuthority: z.unknown(),
+} satisfies FieldsOf<Omit<Electorate, 'exchange'>>)
+const POLL = z.looseObject({
+  name: z.string(),
+  uuid: z
+    .undefined({ error: 'leave it out: psephos computes the uuids of a poll from its contents' })
+    .optional(),
+  corrects: z.undefined({ error: 'leave it out: a poll cannot take the place of one election' }).optional(),
+  electorates: z.array(
+    z.union([z.string(), OWN.partial().required({ name: true })], {
+      error:
+        'an electorate is a name, ' +
+        `or an object with a name and any of ${Object.keys(OWN.shape).slice(1).join(', ')}`,
+    }),
+  ),
+})
+
+/**
+ * A poll whose elections have no uuids yet. The uuids are computed later, because they depend on the
+ * administrator and the network as well as on the file.
+ */
+export interface PollDraft {
+  readonly names: PollNames
+  readonly drafts: readonly AccompaniedDraft[]
+}
+
+/** Whether a draft file describes a poll. */
+export function isPollFile(json: unknown): boolean {
+  return typeof json === 'object' && json !== null && 'electorates' in json
+}
+
+/**
+ * Parses the JSON value of a poll's draft file. An error about an electorate includes that electorate's name.
+ */
+export function readPollDraft(
+  json: unknown,
+  surroundings: DraftSurroundings,
+): Result<PollDraft, Refusal<'draft-invalid'>> {
+  const parsed = POLL.safeParse(json)
+  if (!parsed.success) {
+    const [issue] = parsed.error.issues
+    return refuse('draft-invalid', `"${issue?.path.join('.') || 'electorates'}": ${issue?.message}`)
+  }
+  const { electorates, uuid: _, ...common } = parsed.data
+  const own = electorates.map((one) => (typeof one === 'string' ? { name: one } : one))
+  const names: PollNames = { poll: common.name, electorates: own.map(({ name }) => name) }
+  const fault = pollFault(names)
+  if (fault !== undefined) return refuse('draft-invalid', `"electorates": ${fault}`)
+  const drafts: AccompaniedDraft[] = []
+  for (const { name, ...fields } of own) {
+    const draft = readDraft({ ...common, ...fields }, surroundings)
+    if (!draft.ok) return refuse('draft-invalid', `electorate "${name}": ${draft.error.detail}`)
+    drafts.push(draft.value)
+  }
+  // The poll's id covers the provisions, so they cannot differ.
+  if (new Set(drafts.map((draft) => provisionsOf({ ...draft, draft }).maker)).size > 1)
+    return refuse('draft-invalid', '"maker": name one for each electorate, or for none')
+  return ok({ names, drafts })
+}
+
+/** Gives the drafts their uuids and checks them again. Also returns the id of the poll. */
+export function identifiedDrafts(
+  { names, drafts }: PollDraft,
+  { networkId, administrator }: { readonly networkId: Uint8Array; readonly administrator: Uint8Array },
+): Result<IdentifiedPoll, Refusal<'draft-invalid'>> {
+  const identified = pollDrafts(networkId, administrator, names, drafts)
+  for (const draft of identified.drafts) {
+    const checked = checkDraft(draft)
+    if (!checked.ok) return refuse('draft-invalid', `"${draft.name}": ${checked.error.detail}`)
+  }
+  return ok(identified)
+}

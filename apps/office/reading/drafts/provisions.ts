@@ -1,0 +1,250 @@
+/** Reads the fields of a draft file that say what registrars may change, and how the election ends. */
+
+import * as z from 'zod'
+import { ok, present, type Refusal, type Result } from '../../../../core/base/index.ts'
+import { fault } from '../../../../core/base/json/index.ts'
+import {
+  type ClosingRange,
+  MAX_REOPEN_MS,
+  MAX_SPARES,
+  MAX_WAIT_MS,
+  MIN_EARLY_VOTERS,
+  MIN_WAIT_MS,
+  type Provisions,
+} from '../../../../core/election/rules/index.ts'
+import {
+  type AccompaniedDraft,
+  applies,
+  type ElectionDraft,
+  provisionsOf,
+} from '../../../../core/ledger/index.ts'
+import { readTime } from '../tables/times.ts'
+import type { ElectionFile, NamesOf } from './file-types.ts'
+import { collected, type DraftField } from './problems.ts'
+import { whole } from './shares.ts'
+
+const NAMES = [
+  'earliestClosing',
+  'latestClosing',
+  'reopenWithin',
+  'leastVoters',
+  'spares',
+  'withdrawals',
+  'oneBallot',
+  'returnCodes',
+  'votingOnPaper',
+  'paper',
+  'release',
+  'reconcile',
+  'releaseWithin',
+  'countWithin',
+  'leastBallots',
+  'maker',
+] as const satisfies NamesOf<ElectionFile>
+type Field = (typeof NAMES)[number]
+export type WrittenProvisions = { readonly [Name in Field]?: unknown } & {
+  readonly timeZone?: string | undefined
+  readonly paperPlace?: string | undefined
+}
+type Times = Pick<ElectionDraft, 'opensAt' | 'closesAt'> & { readonly now: number }
+
+/** The fields, for the schema of a draft file. {@link writtenProvisions} checks their values. */
+export const PROVISION_FIELDS = Object.fromEntries(
+  NAMES.map((name) => [name, z.unknown().optional()]),
+) as Record<Field, z.ZodOptional<z.ZodUnknown>>
+
+/** The default of `leastVoters`. Fewer ballots are too often all alike, which reveals each vote. */
+export const LEAST_VOTERS = 10
+
+/** Returns the provisions that a draft file states. `spares: 0` and `false` state none, except for `paper`. */
+export function writtenProvisions(
+  file: WrittenProvisions,
+  times: Times | undefined,
+  draft: DraftField,
+): Provisions {
+  const closing = times && closingRange(file, times, draft)
+  const most = MAX_SPARES
+  const spares = draft.at('spares').read(whole(file.spares ?? 0, 0, most), 'spares-invalid', { most })
+  return {
+    ...(closing && { closing }),
+    ...(spares && { spares }),
+    ...(isSet(file, 'withdrawals') && { withdrawals: true as const }),
+    ...(isSet(file, 'oneBallot') && { oneBallot: true as const }),
+    ...returnCodesIn(file, spares, draft),
+    ...endingIn(file, draft),
+    ...(!isNo(file.maker ?? false) && { maker: true as const }),
+  }
+}
+
+/** Returns the registrar that `maker` names. If it only says "true", the printer is the maker. */
+export function makerNameOf({ maker }: WrittenProvisions): string | undefined {
+  return isYes(maker) || isNo(maker ?? false) ? undefined : String(maker)
+}
+
+/** Reads how the election ends. An election with paper waits for a release, unless it says no. */
+function endingIn(file: WrittenProvisions, draft: DraftField): Provisions {
+  const paper = file.paper === undefined ? undefined : isSet(file, 'paper')
+  if (paper === false && paperPlaceOf({ ...file, paper: undefined }) !== undefined)
+    draft.at('paper').note('paper-contradicts')
+  const needsRelease = file.release === undefined ? paper : isSet(file, 'release')
+  const reconcile = isSet(file, 'reconcile')
+  if (reconcile && !(paper && needsRelease))
+    fault('"reconcile"', 'needs "paper: true", and does not work with "release: false"')
+  if (reconcile && file.releaseWithin !== undefined)
+    fault('"reconcile"', 'sets no deadline; leave out "releaseWithin" or "reconcile"')
+  const waitOf = (name: 'releaseWithin' | 'countWithin'): number | undefined => {
+    if (file[name] === undefined) return undefined
+    const ms = durationIn(file[name]) ?? 0
+    return ms >= MIN_WAIT_MS && ms <= MAX_WAIT_MS
+      ? ms
+      : draft.at(name).note('wait-invalid', { days: MAX_WAIT_MS / 86_400_000 })
+  }
+  const least = whole(file.leastBallots, 2, 2 ** 32 - 1)
+  return present({
+    paper,
+    release: needsRelease || undefined,
+    releaseMs: waitOf('releaseWithin'),
+    countMs: waitOf('countWithin'),
+    leastBallots:
+      file.leastBallots === undefined
+        ? undefined
+        : draft.at('leastBallots').read(least, 'least-ballots-invalid'),
+    reconcile: reconcile || undefined,
+  })
+}
+
+/**
+ * Returns the provisions as a network of this protocol version takes them. An older one does not store `paper`,
+ * and cannot keep the other promises.
+ */
+export function provisionsFor(
+  version: number,
+  provisions: Provisions,
+  file: WrittenProvisions,
+  draft: DraftField,
+): Provisions {
+  if (provisions.reconcile && !applies('reconciliation', version))
+    fault('"reconcile"', `needs protocol version 6, but the network has version ${version}; leave it out`)
+  if (applies('endings', version)) return provisions
+  const { paper: _, release, releaseMs, countMs, leastBallots, maker, ...older } = provisions
+  const stated = {
+    release: isSet(file, 'release'),
+    releaseWithin: releaseMs,
+    countWithin: countMs,
+    leastBallots,
+    maker,
+  }
+  for (const [name, value] of Object.entries(stated))
+    if (value) draft.at(name).note('needs-upgrade', { version })
+  return older
+}
+
+/** Returns the provisions that `returnCodes` stands for. `votingOnPaper` is only the writer's statement. */
+function returnCodesIn(file: WrittenProvisions, spares: number | undefined, draft: DraftField): Provisions {
+  const hasPaper = isSet(file, 'votingOnPaper') || isSet(file, 'paper')
+  if (!isSet(file, 'returnCodes')) return {}
+  if (file.oneBallot !== undefined && !isSet(file, 'oneBallot'))
+    fault('"returnCodes"', 'allow one ballot only; leave out "oneBallot" or "returnCodes"')
+  if (spares === 0 && !hasPaper)
+    draft.at('votingOnPaper').add({ code: 'no-remedy', message: (t) => t.returnCodes.noRemedy })
+  return { oneBallot: true, returnCodes: true }
+}
+
+/** Refuses spare codes, return codes and a maker with exchanges, whose voters make their own credentials. */
+export function checkSpares(
+  draft: AccompaniedDraft,
+  hasExchange: boolean,
+): Result<undefined, Refusal<'draft-invalid'>> {
+  return hasExchange
+    ? collected((root) => checkWithoutLetters(provisionsOf({ ...draft, draft }), root))
+    : ok(undefined)
+}
+
+/** Checks the provisions of an election whose voters get no codes from a registrar. */
+export function checkWithoutLetters(
+  { spares, returnCodes, maker }: Provisions,
+  draft: DraftField,
+): undefined {
+  if (returnCodes)
+    draft.at('exchange').add({ code: 'only-letters', message: (t) => t.returnCodes.onlyLetters })
+  const advice = 'need codes that a registrar makes; leave out "spares" or "exchange"'
+  if (spares) draft.at('spares').refuse('spares-need-letters', advice)
+  if (maker)
+    draft
+      .at('maker')
+      .refuse('maker-needs-letters', 'needs codes that a registrar makes; leave out "maker" or "exchange"')
+}
+
+/** Whether a value in a draft file switches a provision on. */
+export function isYes(value: unknown): boolean {
+  return /^(?:true|yes)$/i.test(String(value))
+}
+
+function isNo(value: unknown): boolean {
+  return /^(?:false|no)$/i.test(String(value))
+}
+
+/** Returns where and until when people vote on paper: empty if a draft does not say, undefined if they do not. */
+export function paperPlaceOf(file: {
+  paper?: unknown
+  votingOnPaper?: unknown
+  paperPlace?: string | undefined
+}): string | undefined {
+  return file.paperPlace || (isYes(file.votingOnPaper) || isYes(file.paper) ? '' : undefined)
+}
+
+function isSet(file: WrittenProvisions, field: Field): boolean {
+  const value = String(file[field] ?? false)
+  if (isYes(value)) return true
+  return isNo(value) ? false : fault(`"${field}"`, 'must be true or false')
+}
+
+function closingRange(file: WrittenProvisions, times: Times, draft: DraftField): ClosingRange | undefined {
+  const { opensAt, closesAt, now } = times
+  const timeOf = (name: Field): number | undefined =>
+    file[name] === undefined ? closesAt : timeIn(String(file[name]), now, file.timeZone, draft.at(name))
+  const [earliest, latest] = [timeOf('earliestClosing'), timeOf('latestClosing')]
+  if (earliest === undefined || latest === undefined) return undefined
+  if (earliest > closesAt || earliest <= opensAt) draft.at('earliestClosing').note('earliest-invalid')
+  if (latest < closesAt) draft.at('latestClosing').note('latest-invalid')
+  const reopenMs = reopenTime(file.reopenWithin ?? '0s')
+  if (reopenMs > 0 && latest === closesAt)
+    draft.at('latestClosing').refuse('latest-invalid', 'reopenWithin needs a latestClosing after closesAt')
+  if (file.leastVoters !== undefined && earliest === closesAt)
+    draft.at('earliestClosing').refuse('earliest-invalid', 'leastVoters needs one before closesAt')
+  const least = MIN_EARLY_VOTERS
+  const readLeast = whole(file.leastVoters ?? LEAST_VOTERS, least)
+  const leastVoters = draft.at('leastVoters').read(readLeast, 'least-voters-invalid', { least }) ?? least
+  return earliest === latest ? undefined : { earliest, latest, reopenMs, leastVoters }
+}
+
+/** Reads a time of a draft (see `apps/office/reading/tables/times.ts`). */
+export function timeIn(
+  text: string,
+  now: number,
+  zone: string | undefined,
+  field: DraftField,
+): number | undefined {
+  const time = readTime(text, now, zone)
+  // A form's complete local time is unclear only if a change of the clocks skips or repeats it.
+  const code = /\d \d/.test(text) ? 'time-unclear' : 'time-missing'
+  return time.ok ? time.value : field.refuse(code, time.error.detail)
+}
+
+function durationIn(written: unknown): number | undefined {
+  const time = readTime(`+${String(written).replace(/^\+| (?=\D)/g, '')}`, 0)
+  return time.ok ? time.value : undefined
+}
+
+/** Writes a duration as a draft file has it: in this unit if that is exact, and otherwise in seconds. */
+export function writtenDuration(ms: number, unit: 'm' | 'h' = 'h'): string {
+  const size = unit === 'h' ? 3_600_000 : 60_000
+  return ms % size === 0 ? `${ms / size}${unit}` : `${Math.ceil(ms / 1000)}s`
+}
+
+function reopenTime(written: unknown): number {
+  const ms = durationIn(written) ?? Infinity
+  return ms <= MAX_REOPEN_MS
+    ? ms
+    : fault('"reopenWithin"', 'must be a duration of at most a week, such as 90m, 2h or 1d')
+}

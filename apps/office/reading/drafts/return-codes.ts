@@ -1,0 +1,60 @@
+/**
+ * Says whether a draft can have return codes (docs/specification/return-codes.md). The administrator's tools
+ * ask before they draft it. Registrars ask again before they sign, because the ledger enforces only a part.
+ */
+
+import { equalBytes } from '../../../../core/base/index.ts'
+import type { AnyQuestion } from '../../../../core/election/index.ts'
+import { faultOfLines, MAX_RETURN_LINES } from '../../../../core/election/return-codes/index.ts'
+import type { ElectionDraft, Party } from '../../../../core/ledger/index.ts'
+import { MAX_HOSTS } from '../../../../node/web/limits.ts'
+import { asPrinted } from '../../html.ts'
+import type { Message } from '../../message.ts'
+import { oneLine } from '../../text.ts'
+import { repeatedIn, visibleKey } from './labels.ts'
+
+/** How long before the opening to draft: up to four days for the key ceremony, the rest for the printer. */
+const RETURN_KEY_LEAD_MS = 7 * 86_400_000
+
+type Trustees = Pick<ElectionDraft, 'trustees' | 'trusteeThreshold'>
+
+/** Returns why a draft cannot have return codes, with the remedy. `ofNetwork` are the network's trustees. */
+export function returnCodesFault(
+  draft: Trustees & Pick<ElectionDraft, 'name' | 'questions'>,
+  ofNetwork: readonly Party[],
+): Message | undefined {
+  if (visibleKey(asPrinted(draft.name)) === '') return (t) => t.returnCodes.nameless
+  return faultOfQuestions(draft.questions)?.words ?? trusteesFault(draft, ofNetwork)
+}
+
+/** Finds the first question, counted from 0, with which the letters cannot have clear check numbers. */
+export function faultOfQuestions(
+  questions: readonly AnyQuestion[],
+): { readonly question: number; readonly words: Message } | undefined {
+  for (const [question, { answers }] of questions.entries()) {
+    const soFar = questions.slice(0, question + 1)
+    if (faultOfLines(soFar) !== undefined)
+      return { question, words: (t) => t.returnCodes.questions({ most: MAX_RETURN_LINES }) }
+    const twin = repeatedIn(soFar.map((one) => one.question)) ?? repeatedIn(answers.flat())
+    if (twin !== undefined) return { question, words: (t) => t.returnCodes.equal({ text: oneLine(twin) }) }
+  }
+  return undefined
+}
+
+/** Returns why too few institutions could make all check numbers, or why voters could not ask the trustees. */
+export function trusteesFault(
+  { trustees, trusteeThreshold }: Trustees,
+  ofNetwork: readonly Party[],
+): Message | undefined {
+  if (trusteeThreshold < 2) return (t) => t.returnCodes.threshold
+  if (trustees.length > MAX_HOSTS) return (t) => t.returnCodes.many({ most: MAX_HOSTS })
+  // The network has one current key for each institution, so this also bars a second key of one institution.
+  const outside = trustees.filter((one) => !ofNetwork.some((own) => equalBytes(own.publicKey, one.publicKey)))
+  const names = oneLine(outside.map(({ name }) => name).join(', '))
+  return outside.length === 0 ? undefined : (t) => t.returnCodes.outside({ names })
+}
+
+/** Whether one late trustee could leave the printer too little time to send the key before the opening. */
+export function isSoonForReturnKey(now: number, opensAt: number): boolean {
+  return opensAt - now < RETURN_KEY_LEAD_MS
+}

@@ -1,0 +1,357 @@
+/**
+ * Reads the rules in a draft file: the fields of each question that say what its votes decide, and the
+ * election's `quorum` and `eligible`. A field that could change a winner has no default, and a field that
+ * does not belong to the question's rule is refused.
+ */
+
+import type { Result } from '../../../../core/base/index.ts'
+import { fault, object, oneOf } from '../../../../core/base/json/index.ts'
+import { type AnyQuestion, isLists, isNumbers } from '../../../../core/election/index.ts'
+import { statedMethod } from '../../../../core/election/internal.ts'
+import {
+  APPORTIONMENTS,
+  BASE_FAULTS,
+  type Base,
+  baseOf,
+  currencyOf,
+  faultOfBase,
+  MAX_CURRENCY_LENGTH,
+  MAX_SEATS,
+  MAX_WEIGHT_SCALE,
+  type Majority,
+  newerForms,
+  parseRules,
+  type QuestionRule,
+  type Rules,
+} from '../../../../core/election/rules/index.ts'
+import { applies, NEWEST_VERSION } from '../../../../core/ledger/index.ts'
+import type { ChoiceQuestion, ListsQuestion, RankedQuestion } from './file-types.ts'
+import { collected, type DraftField, type DraftRefusal } from './problems.ts'
+import { questionsIn, tieOrderOf } from './questions.ts'
+import { majorityOf, money, phraseOf, QUORUM_WORDS, quorumOf, thresholdOf, votes, whole } from './shares.ts'
+
+type Fields = Readonly<Record<string, unknown>>
+
+const CONTEST = ['ties', 'tieOrder', 'cannotWin'] as const
+/** The fields of each kind of rule. */
+const FIELDS = {
+  motion: { needed: ['motion', 'majority'], optional: [] },
+  seats: { needed: ['seats'], optional: ['majority', ...CONTEST] },
+  lists: { needed: ['seats', 'method'], optional: ['threshold', 'candidates', 'unfilled', ...CONTEST] },
+  budget: { needed: ['budget', 'currency', 'costs', 'tooCostly'], optional: ['minimumVotes', ...CONTEST] },
+  ranked: { needed: ['mistakes'], optional: [] },
+} as const
+const RULE_FIELDS: readonly string[] = Object.values(FIELDS).flatMap((one) => [
+  ...one.needed,
+  ...one.optional,
+]) satisfies (keyof ChoiceQuestion | keyof ListsQuestion | keyof RankedQuestion)[]
+
+/** An example of each field that a rule can need. */
+const EXAMPLES = {
+  motion: '{for: "Yes", against: "No"}',
+  majority: 'more than 1/2 of valid votes',
+  seats: '3',
+  method: APPORTIONMENTS.join(' or '),
+  budget: '100000',
+  currency: 'EUR',
+  costs: '{Park: 40000, Pool: 75000}',
+  tooCostly: 'skip or stop',
+  mistakes: 'count-until',
+}
+
+/** What a file can say instead of a base that its question cannot have. */
+const REMEDIES = {
+  'base-no-seats': '; leave out "per seat"',
+  'base-mixed': '; write "of valid votes" or "of all ballots"',
+  'base-empty': '',
+  'base-abstentions': '; add "per seat" or "plus abstentions", or let voters abstain by blank: true',
+}
+
+/** The parts of a draft file that hold questions and rules. */
+export interface WrittenRules {
+  readonly questions: readonly unknown[]
+  readonly quorum?: unknown
+  readonly eligible?: unknown
+  readonly weightScale?: unknown
+}
+
+export interface RuledQuestions {
+  readonly questions: readonly AnyQuestion[]
+  /** Missing if the file states no rule. */
+  readonly rules?: Rules
+}
+
+/** Reads the questions of a draft file together with its rules. */
+export function readRuled(file: WrittenRules): Result<RuledQuestions, DraftRefusal> {
+  return collected((draft) => ruledIn(file, draft))
+}
+
+/** Reads like {@link readRuled}. The rules of the questions are checked once their wording is right. */
+export function ruledIn(
+  file: WrittenRules,
+  draft: DraftField,
+  version: number = NEWEST_VERSION,
+): RuledQuestions | undefined {
+  const { quorum, eligible } = file
+  const parts = file.questions.map(splitRule)
+  const field = draft.at('questions')
+  const questions = questionsIn(
+    parts.map(({ question }) => question),
+    field,
+  )
+  // Older nodes would accept the question, and then name the first answer as the winner of a tie.
+  if (!applies('reconciliation', version))
+    for (const [i, question] of questions?.entries() ?? [])
+      if (isNumbers(question) && statedMethod(question)?.hasLot)
+        field.at(i, 'lot').note('lot-needs-upgrade', { version })
+  const scale = scaleIn(file, draft.at('weightScale'), version)
+  if (!statesRules(file) && scale === 1) return questions && { questions }
+  const isFixed = Object.values(QUORUM_WORDS.fixed).includes(phraseOf(quorum).ending)
+  const code = isFixed ? 'number-invalid' : 'share-invalid'
+  const json = {
+    questions: questions?.map((question, i) => ruleOf(parts[i]!.rule, field.at(i), question, scale)),
+    ...(quorum !== undefined && {
+      quorum: draft.at('quorum').read((at) => quorumOf(quorum, at, scale), code),
+    }),
+    ...(eligible !== undefined && { eligible: eligibleOf(eligible, quorum, draft.at('eligible'), scale) }),
+    ...(scale > 1 && { weightScale: scale }),
+  }
+  if (questions === undefined || !draft.isValid) return undefined
+  const rules = field.take(parseRules(json, questions))
+  if (!applies('finerRules', version))
+    for (const [i, rule] of rules?.questions.entries() ?? [])
+      for (const place of newerForms(rule)) field.at(i, ...place).note('needs-upgrade', { version })
+  return rules && { questions, rules }
+}
+
+function scaleIn({ weightScale = 1 }: WrittenRules, field: DraftField, version: number): number {
+  const scale = field.read(whole(weightScale, 1, MAX_WEIGHT_SCALE), 'number-invalid') ?? 1
+  if (scale > 1 && !applies('finerRules', version)) field.note('needs-upgrade', { version })
+  return scale
+}
+
+/** Whether a draft file has any field of a rule. */
+function statesRules({ questions, quorum, eligible }: WrittenRules): boolean {
+  const hasRule = (question: unknown): boolean => Object.keys(splitRule(question).rule).length > 0
+  return quorum !== undefined || eligible !== undefined || questions.some(hasRule)
+}
+
+/** Separates the fields of its rule from a written question. A ranking keeps its method, seats and ties. */
+export function splitRule(written: unknown): { readonly question: unknown; readonly rule: Fields } {
+  if (!isFields(written)) return { question: written, rule: {} }
+  const isForLists = 'lists' in written || APPORTIONMENTS.some((method) => method === written.method)
+  const keys = 'method' in written && !isForLists ? ['mistakes'] : RULE_FIELDS
+  const entries = Object.entries(written)
+  return {
+    question: Object.fromEntries(entries.filter(([key]) => !keys.includes(key))),
+    rule: Object.fromEntries(entries.filter(([key]) => keys.includes(key))),
+  }
+}
+
+export function isFields(json: unknown): json is Fields {
+  return typeof json === 'object' && json !== null && !Array.isArray(json)
+}
+
+/** The question to which a rule belongs. */
+interface Asked {
+  readonly kind: QuestionRule['kind']
+  readonly question: AnyQuestion
+  /** The names of the answers or lists. */
+  readonly names: readonly string[]
+  readonly cannotWin: readonly number[] | undefined
+}
+
+/** Converts a question's rule to the JSON that `parseRules` checks. */
+function ruleOf(fields: Fields, field: DraftField, question: AnyQuestion, scale: number): Fields {
+  const { where } = field
+  if (Object.keys(fields).length === 0) return { kind: 'none' }
+  const kind = kindOf(fields, where, question)
+  const { needed, optional } = FIELDS[kind]
+  const known: readonly string[] = [...needed, ...optional]
+  const other = Object.keys(fields).find((key) => !known.includes(key))
+  if (other !== undefined) fault(where, `"${other}" does not fit this rule, which has ${known.join(', ')}`)
+  const missing = needed.find((key) => fields[key] === undefined)
+  if (missing !== undefined) fault(where, `"${missing}" is missing, such as ${missing}: ${EXAMPLES[missing]}`)
+  const names = isLists(question) ? question.answers.map(([list = '']) => list) : question.answers.flat()
+  const asked = { kind, question, names, cannotWin: cannotWinOf(fields, field.at('cannotWin'), names) }
+  switch (kind) {
+    case 'motion':
+      if ('max' in question && question.max !== 1) field.at('max').note('motion-max')
+      return { kind, ...motionOf(fields, field, asked) }
+    case 'seats':
+      return { kind, ...seatsOf(fields, field, asked) }
+    case 'lists':
+      return { kind, ...listsOf(fields, field, asked), ...contestOf(fields, field, asked) }
+    case 'budget':
+      return { kind, ...budgetOf(fields, field, asked, scale) }
+    case 'ranked':
+      return { kind, ...fields }
+  }
+}
+
+function kindOf(fields: Fields, where: string, question: AnyQuestion): keyof typeof FIELDS {
+  if (isNumbers(question)) return 'ranked'
+  if (isLists(question) || 'method' in fields) return 'lists'
+  const kind = (['motion', 'budget', 'seats'] as const).find((key) => key in fields)
+  if (kind !== undefined) return kind
+  return fault(
+    where,
+    `it has "${Object.keys(fields)[0]}", but does not say what it decides; ` +
+      `add seats: 1, motion: ${EXAMPLES.motion} or budget: ${EXAMPLES.budget}`,
+  )
+}
+
+function motionOf({ motion, majority }: Fields, field: DraftField, asked: Asked): Fields {
+  const { where } = field.at('motion')
+  if (!isFields(motion)) fault(where, `must name two answers, such as ${EXAMPLES.motion}`)
+  const sides = object(motion, where, ['for', 'against'])
+  const [yes, no] = ['for', 'against'].map((side) =>
+    field.at('motion', side).read((at) => answerOf(sides[side], at, asked.names), 'motion-sides'),
+  )
+  if (yes !== undefined && yes === no) field.at('motion', 'against').note('motion-sides')
+  const majorities = [majority].flat().map((one, k) => majorityIn(one, field.at('majority', k), asked))
+  const bases = majorities.map((one) => one && JSON.stringify(one.base))
+  const repeated = bases.findIndex((base, k) => base !== undefined && bases.indexOf(base) < k)
+  if (repeated >= 0) field.at('majority', repeated).note('bases-same')
+  return { yes, no, majorities }
+}
+
+function majorityIn(written: unknown, field: DraftField, asked: Asked): Majority | undefined {
+  const read = asked.kind === 'lists' ? thresholdOf : majorityOf
+  const majority = field.read((where) => read(written, where), 'share-invalid')
+  if (majority === undefined) return undefined
+  const code = faultOfBase(majority.base, asked, asked.question)
+  if (code !== undefined) return field.refuse(code, `${BASE_FAULTS[code]}${REMEDIES[code]}`)
+  checkParts(baseOf(majority.base, asked.kind), field, asked)
+  return majority
+}
+
+/**
+ * Refuses a part that the question lacks, if the base would then miss the voters that it means. Without an
+ * answer for it, people abstain by a blank ballot. Without a blank vote, an empty paper ballot is invalid.
+ */
+function checkParts({ plus }: Base, field: DraftField, { kind, question, names, cannotWin }: Asked): void {
+  const hasAbstentions = kind === 'motion' ? names.length > 2 : cannotWin !== undefined
+  const hasBlank = 'min' in question && (question.blank || question.min === 0)
+  if (!hasAbstentions && plus.includes('abstentions') && !plus.includes('blank'))
+    field.refuse(
+      'base-no-abstention',
+      'no answer is an abstention; name one in cannotWin, or write "plus blank ballots"',
+    )
+  if (!hasBlank && plus.includes('blank') && !plus.includes('invalid'))
+    field.refuse(
+      'base-no-blank',
+      'the question has no blank vote; add blank: true, or name an answer in cannotWin and write "plus abstentions"',
+    )
+}
+
+function cannotWinOf(fields: Fields, field: DraftField, names: readonly string[]): Asked['cannotWin'] {
+  const answers = new Set([fields.cannotWin ?? []].flat().map((name) => answerOf(name, field.where, names)))
+  if (answers.size === names.length) return field.note('winners-none')
+  return answers.size === 0 ? undefined : [...answers]
+}
+
+function seatsIn({ seats }: Fields, field: DraftField): number | undefined {
+  return field.at('seats').read(whole(seats, 1, MAX_SEATS), 'seats-invalid', { max: MAX_SEATS })
+}
+
+function seatsOf(fields: Fields, field: DraftField, asked: Asked): Fields {
+  if (Array.isArray(fields.majority))
+    fault(`${field.where}, majority`, 'only a motion can have a list of them')
+  return {
+    seats: seatsIn(fields, field),
+    ...('majority' in fields && { majority: majorityIn(fields.majority, field.at('majority'), asked) }),
+    ...contestOf(fields, field, asked),
+  }
+}
+
+function listsOf(fields: Fields, field: DraftField, asked: Asked): Fields {
+  const hasCandidates = isLists(asked.question)
+  const { where } = field
+  const { method, candidates = 'list-order', unfilled = 'stay-empty' } = fields
+  if (hasCandidates && fields.candidates === undefined)
+    fault(where, "say who takes a list's seats: add candidates: personal-votes, or candidates: list-order")
+  if (!hasCandidates && ('candidates' in fields || 'unfilled' in fields))
+    fault(where, '"candidates" and "unfilled" need a question with "lists" instead of "answers"')
+  return {
+    seats: seatsIn(fields, field),
+    method,
+    candidates,
+    unfilled,
+    ...('threshold' in fields && {
+      threshold: majorityIn(fields.threshold, field.at('threshold'), asked),
+    }),
+  }
+}
+
+function budgetOf(fields: Fields, field: DraftField, asked: Asked, scale: number): Fields {
+  const { budget, currency, tooCostly, minimumVotes } = fields
+  const amount = field.at('budget').read(money(budget, 1), 'budget-invalid')
+  const costs = costsOf(fields.costs, field.at('costs').where, asked).map(
+    (cost, k) => field.at('costs', k).read(money(cost, 0, amount), 'cost-invalid', { number: k + 1 }) ?? 0,
+  )
+  const max = MAX_CURRENCY_LENGTH
+  return {
+    amount,
+    currency: field.at('currency').read((at) => currencyOf(currency, at), 'currency-invalid', { max }),
+    costs,
+    tooCostly,
+    ...(minimumVotes !== undefined && {
+      minimumVotes: field.at('minimumVotes').read(votes(minimumVotes, 1, scale), 'number-invalid'),
+    }),
+    ...contestOf(fields, field, asked, costs),
+  }
+}
+
+/** Returns the written cost of each answer. The file has them by name, or in the order of the answers. */
+function costsOf(costs: unknown, where: string, { names, cannotWin = [] }: Asked): readonly unknown[] {
+  if (Array.isArray(costs) && costs.length === names.length)
+    return costs.map((cost, k) => (cost === '' && cannotWin.includes(k) ? 0 : cost))
+  if (!isFields(costs)) fault(where, `each of the ${names.length} answers needs one: ${EXAMPLES.costs}`)
+  for (const name of Object.keys(costs)) answerOf(name, where, names)
+  return names.map((name, k) => {
+    if (Object.hasOwn(costs, name)) return costs[name]
+    return cannotWin.includes(k) ? 0 : fault(where, `"${name}" has none`)
+  })
+}
+
+function contestOf(fields: Fields, field: DraftField, asked: Asked, costs?: readonly number[]): Fields {
+  return { cannotWin: asked.cannotWin, ...tiesOf(fields, field, asked, costs) }
+}
+
+function tiesOf(
+  fields: Fields,
+  field: DraftField,
+  { names, cannotWin = [] }: Asked,
+  costs?: readonly number[],
+): Fields {
+  const { where } = field
+  const { ties = 'open', tieOrder } = fields
+  if (tieOrder !== undefined) {
+    if ('ties' in fields) fault(where, 'it has both "ties" and "tieOrder"; keep one of them')
+    const written = [tieOrder].flat()
+    const unnamed = names.filter((name, k) => cannotWin.includes(k) && !written.includes(name))
+    return { tieOrder: tieOrderOf([...written, ...unnamed], field, names) }
+  }
+  const rule = oneOf(ties, `${where}, ties`, ['open', 'answer-order', ...(costs ? ['cheaper-first'] : [])])
+  if (rule === 'open') return {}
+  const order = [...names.keys()]
+  return { tieOrder: rule === 'cheaper-first' ? order.sort((a, b) => costs![a]! - costs![b]!) : order }
+}
+
+function answerOf(name: unknown, where: string, names: readonly string[]): number {
+  if (typeof name === 'string' && names.includes(name)) return names.indexOf(name)
+  return fault(where, `the question has no answer ${JSON.stringify(name)}; write it exactly as there`)
+}
+
+function eligibleOf(written: unknown, quorum: unknown, field: DraftField, scale: number): Fields {
+  const stated = isFields(written) ? object(written, 'eligible', ['people', 'weight']) : { people: written }
+  const people = field.read(whole(stated.people, 1), 'number-invalid')
+  const weightOf = (where: string): number | undefined => {
+    if ('weight' in stated) return votes(stated.weight, people ?? 1, scale)(where)
+    if (scale > 1) fault(where, 'the voters have weights, so state their sum too: {people: 240, weight: 900}')
+    if (phraseOf(quorum).ending !== QUORUM_WORDS.share.weights) return people
+    return fault(where, 'the quorum counts weights, so state their sum too: {people: 240, weight: 900}')
+  }
+  return { people, weight: field.at('weight').read(weightOf, 'weight-invalid') }
+}

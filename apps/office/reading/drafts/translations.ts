@@ -1,0 +1,254 @@
+/**
+ * Attaches rules, provisions, translations and the time zone to a draft. From protocol version 4 on, they
+ * form the draft's companion. Translations that no companion can carry go into a file
+ * (`client/questions/translations.ts`).
+ */
+
+import { mkdir } from 'node:fs/promises'
+import { join } from 'node:path'
+import * as z from 'zod'
+import {
+  certifyTranslations,
+  splitTelephone,
+  TRANSLATIONS_BYTES_MAX,
+  type Translations,
+  withTelephone,
+} from '../../../../client/index.ts'
+import { ok, present, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
+import type { AnyQuestion } from '../../../../core/election/index.ts'
+import {
+  type Appearance,
+  type Companion,
+  encodeCompanion,
+  withCompanionLine,
+} from '../../../../core/election/rules/index.ts'
+import {
+  type AccompaniedDraft,
+  applies,
+  checkDraft,
+  type ElectionDraft,
+  lacksCompanion,
+} from '../../../../core/ledger/index.ts'
+import { replaceFile } from '../../../../node/file-system.ts'
+import type { DraftField } from './problems.ts'
+import { plainDigits } from './shares.ts'
+
+/** The schema of the field `translations`. */
+export const TRANSLATIONS_FIELD = z.record(z.string(), z.record(z.string(), z.string())).optional()
+
+/** The fields of a draft file from which its description and its translations are published. */
+export const DESCRIBED = z.object({
+  description: z.string().default(''),
+  telephone: z.string().optional(),
+  translations: TRANSLATIONS_FIELD,
+})
+type Described = z.infer<typeof DESCRIBED>
+
+/** Returns a telephone number as it is published; undefined if the text is none. */
+function telephoneIn(text: string): string | undefined {
+  const plain = plainDigits(text)
+    .replace(/[\p{Pd}ー−]/gu, '-')
+    .replace(/[\s\p{Cf}]+/gu, ' ')
+  return splitTelephone(withTelephone('', plain.trim())).telephone
+}
+
+export function checkTelephone(text: string | undefined, draft: DraftField): void {
+  if (text && !telephoneIn(text)) draft.at('telephone').note('telephone-invalid')
+}
+
+/** The fields of a draft file that lead to texts for voters, apart from the description. */
+const TEXT_FIELDS = [
+  'name',
+  'organiser',
+  'questions',
+  'question',
+  'answers',
+  'lists',
+  'candidates',
+  'statement',
+  'document',
+]
+
+function hasText(json: unknown, text: string): boolean {
+  if (typeof json !== 'object' || json === null) return json === text
+  return Object.entries(json).some(
+    ([key, part]) => (Array.isArray(json) || TEXT_FIELDS.includes(key)) && hasText(part, text),
+  )
+}
+
+/** Adds the telephone number to the description and to its translations. `json` is the whole draft file. */
+export function publishedTexts(
+  { description, telephone = '', translations }: Described,
+  json: unknown,
+): Described {
+  const number = telephoneIn(telephone)
+  if (number === undefined) return { description, translations }
+  const whole = withTelephone(description, number)
+  const languages = Object.entries(translations ?? {}).map(([language, pairs]) => {
+    const { [description]: own, ...others } = pairs
+    const kept = hasText(json, description) ? pairs : others
+    return [language, { ...kept, ...(own && { [whole]: withTelephone(own, number) }) }]
+  })
+  return { description: whole, translations: translations && Object.fromEntries(languages) }
+}
+
+/** The texts of an election that voters read. */
+interface Texts {
+  readonly name: string
+  readonly description: string
+  readonly questions: readonly AnyQuestion[]
+}
+
+/** The parts of a draft file for which a Belenios election has no field. */
+export type Attachments = { readonly [Part in keyof Companion]?: Companion[Part] | undefined }
+
+type Accompanied = Result<AccompaniedDraft, Refusal<'draft-invalid'>>
+
+/**
+ * Returns the draft as a network with this protocol version takes it, checked against the ledger's limits.
+ * Before version 4, it refuses rules and provisions, and leaves out the time zone. The translations of
+ * `statements` stay out of the companion, because the booklet has them.
+ */
+export function accompanied(
+  draft: ElectionDraft,
+  attachments: Attachments,
+  version: number,
+  statements: readonly string[] = [],
+): Accompanied {
+  if (lacksCompanion({ draft }))
+    return refuse('draft-invalid', '"description": remove its last line; psephos adds "Companion:" itself')
+  const { translations, appearance } = attachments
+  const texts = shortTexts(draft, appearance)
+  const description = certifiedDescription(
+    draft.description,
+    new Set([...texts, ...statements]),
+    translations,
+  )
+  if (!description.ok) return description
+  const withFile = { ...draft, description: description.value }
+  if (!applies('longerForms', version)) {
+    const part = BINDING_PARTS.find(([key]) => attachments[key] !== undefined)
+    return part === undefined ? checked(withFile) : refuse('draft-invalid', needsUpgrade(part[1], version))
+  }
+  const short = statements.length === 0 ? translations : translationsAmong(new Set(texts), translations)
+  const whole = withCompanion(draft, { ...attachments, translations: short })
+  return whole.ok ? whole : withCompanion(withFile, { ...attachments, translations: undefined })
+}
+
+/** The parts that only a companion can carry, with their names in an error. */
+const BINDING_PARTS: readonly (readonly [keyof Companion, string])[] = [
+  ['series', 'several ballot papers and meetings'],
+  ['rules', 'rules such as seats, a majority or a quorum'],
+  ['provisions', 'earliestClosing, latestClosing, spares, withdrawals and oneBallot'],
+  ['corrects', 'links to a corrected election ("corrects")'],
+  ['appearance', 'organiser, randomOrder, statements, pictures and documents'],
+]
+
+function needsUpgrade(what: string, version: number): string {
+  return (
+    `${what} need protocol version 4, but this network has version ${version}. ` +
+    'Ask its validators to upgrade (psephos governance --help), or leave them out'
+  )
+}
+
+function withCompanion(draft: ElectionDraft, attachments: Attachments): Accompanied {
+  const companion = present(attachments)
+  if (Object.keys(companion).length === 0) return checked(draft)
+  const text = encodeCompanion(companion, draft.questions)
+  if (!text.ok) return text
+  const description = withCompanionLine(draft.description, text.value)
+  const whole = checked({ ...draft, description, companion: text.value })
+  // A time zone alone must not make a draft too long that earlier releases accept.
+  return !whole.ok && Object.keys(companion).join() === 'timeZone' ? checked(draft) : whole
+}
+
+function checked(draft: AccompaniedDraft): Accompanied {
+  const form = checkDraft(draft)
+  return form.ok ? ok(draft) : refuse('draft-invalid', form.error.detail)
+}
+
+/**
+ * Returns the description with the hash of the translations added. Refuses translations of texts that the
+ * election does not have.
+ */
+function certifiedDescription(
+  description: string,
+  texts: ReadonlySet<string>,
+  translations: Translations | undefined,
+): Result<string, Refusal<'draft-invalid'>> {
+  if (translations === undefined) return ok(description)
+  for (const [language, translated] of Object.entries(translations)) {
+    if (!isLanguage(language))
+      return refuse(
+        'draft-invalid',
+        `"translations": "${language}" is no language; write one as de, fr or pt-BR`,
+      )
+    for (const [original, text] of Object.entries(translated)) {
+      if (!texts.has(original))
+        return refuse(
+          'draft-invalid',
+          `"translations.${language}": the election has no text "${original}"; ` +
+            'write the original exactly as it stands in the draft',
+        )
+      if (text.trim() === '')
+        return refuse(
+          'draft-invalid',
+          `"translations.${language}": the translation of "${original}" is empty`,
+        )
+    }
+  }
+  const certified = certifyTranslations(description, translations)
+  if (certified.file.length > TRANSLATIONS_BYTES_MAX)
+    return refuse('draft-invalid', `"translations" has more than ${TRANSLATIONS_BYTES_MAX / 1024} kB`)
+  return ok(certified.description)
+}
+
+/** Lists the texts that a companion can translate: all except the statements. */
+export function shortTexts(
+  { name, description, questions }: Texts,
+  appearance: Appearance = {},
+): readonly string[] {
+  const named = [appearance.organiser, ...(appearance.questions ?? []).map(({ document }) => document)]
+  return [
+    name,
+    description,
+    ...questions.flatMap(({ question, answers }) => [question, ...answers.flat()]),
+    ...named.flatMap((one) => one?.name ?? []),
+  ]
+}
+
+/** Returns the translations of these texts; undefined if there are none. */
+export function translationsAmong(
+  texts: ReadonlySet<string>,
+  translations: Translations = {},
+): Translations | undefined {
+  const languages = Object.entries(translations).flatMap(([language, pairs]) => {
+    const own = Object.entries(pairs).filter(([original]) => texts.has(original))
+    return own.length === 0 ? [] : [[language, Object.fromEntries(own)] as const]
+  })
+  return languages.length === 0 ? undefined : Object.fromEntries(languages)
+}
+
+function isLanguage(tag: string): boolean {
+  try {
+    return /^[a-z]{2,3}(?:-|$)/.test(tag) && new Intl.Locale(tag).toString() === tag
+  } catch {
+    return false
+  }
+}
+
+/**
+ * Writes the translations of a draft file into a node's home, so that the node serves them with its pages.
+ * Returns the path; undefined if the draft has no translations.
+ */
+export async function saveTranslations(json: unknown, home: string): Promise<string | undefined> {
+  const parsed = DESCRIBED.safeParse(json)
+  const translations = parsed.success ? publishedTexts(parsed.data, json).translations : undefined
+  if (translations === undefined) return undefined
+  const { file, name } = certifyTranslations('', translations)
+  const directory = join(home, 'translations')
+  await mkdir(directory, { recursive: true })
+  const path = join(directory, name)
+  await replaceFile(path, file, 0o644)
+  return path
+}

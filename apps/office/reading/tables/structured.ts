@@ -1,0 +1,100 @@
+/** Reads hand-written files in YAML 1.2 or JSON. Accepts the curly quotation marks of word processors. */
+import { isNode, isScalar, type Scalar, visit } from 'yaml'
+import { ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
+import { parseYaml } from '../../../../node/home/yaml-file.ts'
+import { readTextBytes } from '../../encodings/decode-text.ts'
+import { cutsIn } from './cut-texts.ts'
+
+type FieldsRefusal = Refusal<'file-malformed' | 'file-unreadable'>
+
+/**
+ * The fields whose values are numbers or booleans. All other values are read as strings, even an answer such
+ * as 2027 or true.
+ */
+const NO_TEXTS: ReadonlySet<string> = new Set([
+  'min',
+  'max',
+  'blank',
+  'lot',
+  'registrarThreshold',
+  'trusteeThreshold',
+  'ballots',
+  'result',
+  'weights',
+  'seats',
+  'points',
+  'exchange',
+  'randomOrder',
+])
+
+/**
+ * Parses a YAML or JSON file. An error names the line. A text that YAML cuts short is refused, or reported to
+ * `warn` if the author may have meant it so.
+ */
+export function readStructured(
+  bytes: Uint8Array,
+  warn?: (line: string) => void,
+): Result<unknown, FieldsRefusal> {
+  const text = readTextBytes(bytes)
+  if (!text.ok) return text
+  const yaml = withPlainQuotes(text.value.text)
+  const { document, fault, lineAt } = parseYaml(yaml)
+  if (fault !== undefined) return refuse('file-malformed', `line ${fault.line}: ${fault.reason}`)
+  for (const { offset, reason, isPlausible } of cutsIn(document, yaml)) {
+    const detail = `line ${lineAt(offset)}: ${reason}`
+    if (!isPlausible) return refuse('file-malformed', detail)
+    warn?.(detail)
+  }
+  visit(document, {
+    Pair(_, { key, value }) {
+      // `extra` holds arbitrary JSON for Belenios, so leave it as it is.
+      if (isScalar(key) && key.value === 'extra') return visit.SKIP
+      if (!isScalar(key) || !NO_TEXTS.has(String(key.value))) return undefined
+      if (isNode(value))
+        visit(value, {
+          Scalar(_, node) {
+            node.value = plainValue(node)
+          },
+        })
+      return visit.SKIP
+    },
+    Scalar(key, node) {
+      // A key can name an answer such as True or 1.10, so it keeps its spelling, too.
+      if (node.value === null || (key === 'key' && typeof node.value === 'string')) return
+      node.value = (typeof node.value === 'string' ? node.value : (node.source ?? '')).trim()
+    },
+  })
+  let value: unknown
+  try {
+    value = document.toJS({ maxAliasCount: 0 })
+  } catch {
+    return refuse('file-malformed', 'it has an alias (*name); write the value again instead')
+  }
+  return value !== null && typeof value === 'object'
+    ? ok(value)
+    : refuse(
+        'file-malformed',
+        'it has no fields; write them as "name: The town pool", one a line, or as JSON',
+      )
+}
+
+/**
+ * Parses a number or boolean as people write it, such as "12", １２ or yes. An ambiguous value stays a string,
+ * so the schema refuses it. For example, 1.000 means one to some people and a thousand to others.
+ */
+function plainValue({ value, source }: Scalar): unknown {
+  const text = (typeof value === 'string' ? value : (source ?? '')).normalize('NFKC').trim()
+  if (/^-?\d{1,15}(?:\.0{1,2})?$/.test(text)) return Number(text)
+  if (/^(?:yes|on|true)$/i.test(text)) return true
+  if (/^(?:no|off|false)$/i.test(text)) return false
+  return typeof value === 'number' ? text : value
+}
+
+/**
+ * Replaces typographic quotation marks around JSON keys and strings by plain ones. Does so only if the first
+ * key or string of the file begins with a typographic mark.
+ */
+function withPlainQuotes(text: string): string {
+  if (!/^\s*[[{]\s*[“”„‟«»]/.test(text)) return text
+  return text.replace(/[“”„‟«»](?<=[[{,:]\s*.)|[“”„‟«»](?=\s*[\]},:])/g, '"')
+}

@@ -1,0 +1,311 @@
+/**
+ * Applies a mapping to the cells of a list of voters. For each field it takes the user's option, else the
+ * given mapping, else a proposal (`proposal/`). Only a proposal can raise doubts.
+ */
+import { ok, present, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
+import { unclear } from '../../encodings/unclear.ts'
+import { headingsOf, mappedColumns, namedColumns, type Roles, typedColumns } from '../tables/mapping.ts'
+import type { List } from '../tables/read.ts'
+import type { Row, Sheet } from '../tables/table.ts'
+import {
+  ADDRESS_ROLES,
+  type Address,
+  type AddressRole,
+  houseNumberColumn,
+  proposeAddress,
+} from './addresses/address-roles.ts'
+import { isBeleniosText, withDefaults } from './belenios-list.ts'
+import { type Columns, columnsOf } from './columns.ts'
+import {
+  COLUMN_OPTIONS,
+  type ColumnOption,
+  type MappingOptions,
+  VOTER_ROLES,
+  type VoterMapping,
+  type VoterRole,
+} from './mapping.ts'
+import { columnDoubts } from './proposal/column-doubts.ts'
+import { proposeColumns, type Table } from './proposal/columns.ts'
+import type { MappingDoubt } from './proposal/doubt.ts'
+import { type HeadingProposal, headingByWords, proposeHeading } from './proposal/heading.ts'
+import { proposeRows, type RowProposal } from './proposal/rows.ts'
+import { profileOf } from './proposal/shapes.ts'
+import { type Selection, selectionDoubts, selectionOf, unselectedLines } from './selection.ts'
+
+export interface Layout {
+  readonly sheet: Sheet
+  /** Undefined if the list has no heading. */
+  readonly heading?: Row
+  /** The heading of every column, or an empty text. */
+  readonly headings: readonly string[]
+  readonly roles: Roles<VoterRole>
+  readonly columns: Columns
+  /** The columns of the name by the headings' words alone, if the proposal has others. */
+  readonly nameByWords?: readonly number[]
+  /** The rows that are voters. */
+  readonly rows: readonly Row[]
+  /** Undefined if all rows are meant. */
+  readonly selection?: Selection
+  /** The titles, and the selected rows below the heading that are left out. */
+  readonly leftOut: readonly Row[]
+  /** The complete mapping. It gives the same layout again, without any proposal. */
+  readonly mapping: VoterMapping
+  readonly doubts: readonly MappingDoubt[]
+}
+
+/** The cells of a file, and the SHA-256 of its bytes. */
+export interface Cells extends List {
+  readonly fileHash: string
+}
+
+type Found<T> = Result<T, Refusal<'voters-invalid'>>
+
+/** Finds the layout. An error names the option that settles it. For `isByWords`, see `proposal/doubt.ts`. */
+export function layoutOf(cells: Cells, options: MappingOptions, isByWords: boolean): Found<Layout> {
+  const { mapping } = options
+  const { separator, decimalSign, hiddenRows, sheet: sheetName } = { ...mapping, ...options }
+  const isSameFile =
+    (mapping?.fileHash ?? cells.fileHash) === cells.fileHash && sheetName === (mapping?.sheet ?? sheetName)
+  const chosen = sheetOf(cells.sheets, isSameFile || cells.sheets.length > 1 ? sheetName : options.sheet)
+  if (!chosen.ok) return chosen
+  const isBelenios =
+    !isByWords && (options.idColumn ?? mapping?.columns.id?.[0]) === undefined && isBeleniosText(chosen.value)
+  const sheet = isBelenios ? withDefaults(chosen.value) : chosen.value
+  const visible = visibleRows(sheet, isSameFile ? hiddenRows : options.hiddenRows)
+  if (!visible.ok) return visible
+  const unknown = absentRow(sheet, options)
+  if (unknown !== undefined)
+    return unclear('voters-invalid', 'skipRows', `the list has no line ${unknown} with text`)
+  const skips = new Set(options.skipRows)
+  const top = headingOf(
+    sheet.rows.filter(({ number }) => !skips.has(number)),
+    options,
+    isSameFile,
+    isByWords,
+  )
+  if (!top.ok) return top
+  const { heading } = top.value
+  const headingRow = heading?.number ?? 0
+  const body = visible.value.filter(({ number }) => number > headingRow)
+  const headings = headingsOf(heading, body)
+  const stated = statedRoles(headings, options)
+  if (!stated.ok) return stated
+  const rows = body.filter(({ number }) => !skips.has(number))
+  const storedRows = isSameFile ? mapping?.skippedRows : undefined
+  const profiles = headings.map((_, i) => profileOf(storedRows ? [] : rows, i))
+  const table: Table = { headings, hasHeading: heading !== undefined, rows, profiles, stated: stated.value }
+  const { roles, columns, doubts, nameByWords } = rolesOf(
+    table,
+    houseNumberColumn(headings, body),
+    isBelenios,
+    isByWords,
+  )
+  const notes: RowProposal = storedRows
+    ? { skipped: new Set(storedRows), doubts: [] }
+    : proposeRows(table, body, heading, columns, isByWords)
+  const keeps = new Set(options.keepRows)
+  const isVoter = ({ number }: Row): boolean =>
+    number > headingRow && !skips.has(number) && (keeps.has(number) || !notes.skipped.has(number))
+  const skippedRows = body.filter((row) => !isVoter(row)).map(({ number }) => number)
+  const selected = selectionOf(options, headings, body.filter(isVoter))
+  if (!selected.ok) return selected
+  const selection = selected.value
+  const unselected = unselectedLines(selection, body)
+  const meant = visible.value.filter((row) => row !== heading && !unselected.has(row.number))
+  const isSettled = (line: number): boolean => [keeps, skips, unselected].some((lines) => lines.has(line))
+  return ok({
+    sheet,
+    ...present({ heading, nameByWords, selection }),
+    headings,
+    roles,
+    columns,
+    rows: meant.filter(isVoter),
+    leftOut: meant.filter((row) => !isVoter(row)),
+    mapping: {
+      ...present({ encoding: cells.encoding, separator, sheet: sheet.name, hiddenRows, decimalSign }),
+      headingRow,
+      skippedRows,
+      fileHash: cells.fileHash,
+      headings,
+      columns: namedColumns(roles, headings),
+      ...present({
+        only: selection?.only,
+        allRows: options.allRows ?? (isSameFile ? mapping?.allRows : undefined),
+      }),
+    },
+    doubts: [
+      ...top.value.doubts,
+      ...doubts,
+      ...notes.doubts.filter(({ lines = [] }) => !lines.some(isSettled)),
+      ...selectionDoubts(selection, headings),
+      ...(isSameFile ? [] : [...otherFileDoubts(options, skippedRows), ...newColumnDoubts(table, options)]),
+    ],
+  })
+}
+
+function sheetOf(sheets: readonly Sheet[], name: string | undefined): Found<Sheet> {
+  if (sheets.length === 0) return refuse('voters-invalid', 'there is no voter in it')
+  const known = `it has ${sheets.map((sheet) => `"${sheet.name ?? ''}"`).join(', ')}`
+  if (name !== undefined) {
+    const named = sheets.find((sheet) => sheet.name?.trim() === name.trim())
+    if (named !== undefined) return ok(named)
+    return unclear('voters-invalid', 'sheet', `there is no visible sheet "${name}" with text; ${known}`)
+  }
+  const [only, other] = sheets.length === 1 ? sheets : sheets.filter(({ rows }) => headingByWords(rows, []))
+  if (only !== undefined && other === undefined) return ok(only)
+  return unclear('voters-invalid', 'sheet', `several sheets can be the list; ${known}: name it with --sheet`)
+}
+
+function visibleRows({ rows }: Sheet, hiddenRows: MappingOptions['hiddenRows']): Found<readonly Row[]> {
+  const hidden = rows.filter(({ isHidden }) => isHidden)
+  if (hidden.length === 0 || hiddenRows === 'keep') return ok(rows)
+  if (hiddenRows === 'skip') return ok(rows.filter(({ isHidden }) => !isHidden))
+  return unclear(
+    'voters-invalid',
+    'hiddenRows',
+    `${hidden.length} rows are hidden, perhaps by a filter (the first is row ${hidden[0]!.number}); ` +
+      'show or delete them, or add --hidden-rows keep or skip',
+  )
+}
+
+/** Finds a stated row after the end of the list, which is a typing error or means another file. */
+function absentRow({ rows }: Sheet, { skipRows = [], keepRows = [] }: MappingOptions): number | undefined {
+  return [...skipRows, ...keepRows].find((number) => number > rows.at(-1)!.number)
+}
+
+function headingOf(
+  rows: readonly Row[],
+  options: MappingOptions,
+  isSameFile: boolean,
+  isByWords: boolean,
+): Found<HeadingProposal> {
+  if (rows.length === 0) return unclear('voters-invalid', 'skipRows', 'all lines are left out')
+  const number = options.headingRow ?? (isSameFile ? options.mapping?.headingRow : undefined)
+  if (number === undefined) {
+    const typed = columnOptionsIn(options).flatMap(([, text]) =>
+      isByWords ? [text] : [text, ...text.split(/[+,]/)],
+    )
+    const mapped = Object.values(options.mapping?.columns ?? {}).flat()
+    const named = [
+      ...typed.filter((text) => !/^(?:[\d+,\s]*|none)$/i.test(text)),
+      ...mapped.filter((name) => typeof name === 'string'),
+    ]
+    return ok(proposeHeading(rows, named, isByWords))
+  }
+  const heading = rows.find((row) => row.number === number)
+  if (heading !== undefined || number === 0) return ok({ heading, doubts: [] })
+  return unclear('voters-invalid', 'headingRow', `line ${number} is empty or left out; correct --heading-row`)
+}
+
+function columnOptionsIn(options: MappingOptions): readonly (readonly [ColumnOption, string])[] {
+  const all = Object.keys(COLUMN_OPTIONS) as ColumnOption[]
+  return all.flatMap((option) => (options[option] === undefined ? [] : [[option, options[option]] as const]))
+}
+
+/** The roles that take one column at most. */
+const SINGLE_ROLES = ['id', 'email', 'weight'] as const
+
+function statedRoles(headings: readonly string[], options: MappingOptions): Found<Roles<VoterRole>> {
+  const typed = new Map<VoterRole, string>(
+    columnOptionsIn(options).map(([option, text]) => [COLUMN_OPTIONS[option], text]),
+  )
+  const roles: Partial<Record<VoterRole, readonly number[]>> = {}
+  for (const role of VOTER_ROLES) {
+    const found = typed.has(role)
+      ? typedColumns(typed.get(role)!, headings)
+      : options.mapping &&
+        mappedColumns(options.mapping.columns[role] ?? [], headings, options.mapping.headings)
+    if (found?.ok === false) {
+      const advice = headings.length === 1 ? '. If it has more columns, add --separator' : ''
+      return refuse('voters-invalid', `${found.error.detail}${advice}`)
+    }
+    if (found !== undefined) roles[role] = [...new Set(found.value)]
+  }
+  const crowded = SINGLE_ROLES.find((role) => (roles[role]?.length ?? 0) > 1)
+  if (crowded === undefined) return ok(roles)
+  return unclear(
+    'voters-invalid',
+    `${crowded}Column`,
+    `only one column can be the ${crowded}; choose it with --${crowded}-column`,
+  )
+}
+
+function rolesOf(
+  table: Table,
+  houseNumber: number | undefined,
+  isBelenios: boolean,
+  isByWords: boolean,
+): Pick<Layout, 'roles' | 'columns' | 'doubts' | 'nameByWords'> {
+  const { headings, stated } = table
+  if (VOTER_ROLES.every((role) => stated[role] !== undefined))
+    return { roles: stated, columns: columnsOf(stated, headings, houseNumber), doubts: [] }
+  const isOfBelenios = isBelenios && headings.length === 3 && stated.name === undefined
+  const { roles: personal, rivals } = isOfBelenios
+    ? { roles: { email: [0], name: [1], weight: [2] }, rivals: {} }
+    : proposeColumns(table, isByWords)
+  const { others } = columnsOf({ ...personal, ...stated }, headings, houseNumber)
+  const roles = { ...personal, ...proposedAddress(others, stated), ...stated }
+  const nameByWords = proposeColumns(table, true).roles.name
+  return {
+    roles,
+    columns: columnsOf(roles, headings, houseNumber),
+    doubts: columnDoubts(table, roles, rivals),
+    ...(nameByWords.length > 0 && nameByWords.join() !== roles.name.join() && { nameByWords }),
+  }
+}
+
+/** The roles that are still proposed if the user has stated the lines of the address. */
+const PLACE_ROLES: readonly VoterRole[] = ['postcode', 'city', 'region', 'country']
+
+function proposedAddress(others: Columns['others'], stated: Roles<VoterRole>): Roles<VoterRole> {
+  const taken = new Set(ADDRESS_ROLES.flatMap((role) => stated[role] ?? []))
+  const proposed = proposeAddress([...others.keys()].filter((heading) => !taken.has(others.get(heading)!)))
+  const isOpen = (role: VoterRole): boolean =>
+    stated.line === undefined || (stated.line.length > 0 && PLACE_ROLES.includes(role))
+  return Object.fromEntries(
+    ADDRESS_ROLES.filter(isOpen).map((role) => [
+      role,
+      (proposed[role] ?? []).map((heading) => others.get(heading)!),
+    ]),
+  )
+}
+
+/** Returns the headings, among `columns.others`, of the columns with a role. */
+export function otherHeadingsOf({ roles, columns }: Layout, role: AddressRole | 'papers'): readonly string[] {
+  const headings = new Map([...columns.others].map(([heading, column]) => [column, heading]))
+  return (roles[role] ?? []).map((column) => headings.get(column)!)
+}
+
+export function addressOf(layout: Layout): Address {
+  const used = ADDRESS_ROLES.filter((role) => layout.roles[role]?.length)
+  return Object.fromEntries(used.map((role) => [role, otherHeadingsOf(layout, role)]))
+}
+
+/** A row that the user left out of one file must not come back unseen in the next. */
+function otherFileDoubts(
+  { mapping, skipRows }: MappingOptions,
+  skipped: readonly number[],
+): readonly MappingDoubt[] {
+  const count = mapping?.skippedRows?.length ?? 0
+  if (skipRows !== undefined || skipped.length >= count) return []
+  const advice = 'name the lines of this file with --skip-rows, or add --skip-rows none'
+  return [
+    {
+      code: 'rows-of-another-file',
+      message: (t) => t.mapping.otherFile({ count }),
+      option: 'skipRows',
+      advice,
+      isBlocking: true,
+    },
+  ]
+}
+
+/** A mapping without weights says nothing about a column of numbers that its own file lacked. */
+function newColumnDoubts(table: Table, { mapping, weightColumn }: MappingOptions): readonly MappingDoubt[] {
+  const { weight = [], ...stated } = table.stated
+  if (weight.length > 0 || weightColumn !== undefined) return []
+  const profiles = table.profiles.map((one, i) =>
+    mapping?.headings?.includes(table.headings[i]!) ? profileOf([], i) : one,
+  )
+  return columnDoubts({ ...table, profiles, stated }, stated, {})
+}

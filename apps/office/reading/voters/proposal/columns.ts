@@ -1,0 +1,190 @@
+/** Proposes the columns with names, voter numbers, e-mail addresses and weights. */
+
+import { type ColumnKind, kindOf } from '../../tables/headings.ts'
+import type { Roles } from '../../tables/mapping.ts'
+import type { Row } from '../../tables/table.ts'
+import { isAddressHeading } from '../addresses/address-roles.ts'
+import type { VoterRole } from '../mapping.ts'
+import { nameKey } from '../names.ts'
+import { groupValues } from '../values.ts'
+import { areMarks } from './marks.ts'
+import { isTotal } from './notes.ts'
+import type { Profile } from './shapes.ts'
+import { compoundKindOf, mentions } from './words.ts'
+
+export interface Table {
+  readonly headings: readonly string[]
+  readonly hasHeading: boolean
+  /** The rows below the heading. */
+  readonly rows: readonly Row[]
+  readonly profiles: readonly Profile[]
+  /** The roles that the user has stated. */
+  readonly stated: Roles<VoterRole>
+}
+
+export interface ColumnProposal {
+  readonly roles: Readonly<Record<'name' | 'id' | 'email' | 'weight', readonly number[]>>
+  /** For a role whose column cannot be told from others, all these columns. */
+  readonly rivals: Roles<'name' | 'weight'>
+}
+
+export function proposeColumns(table: Table, isByWords: boolean): ColumnProposal {
+  const first = table.hasHeading ? byHeadings(table, kindOf) : withoutHeadings(table)
+  return isByWords ? first : completed(table, first)
+}
+
+/** Returns the columns that have none of these roles. */
+export function freeColumns(
+  { headings }: Pick<Table, 'headings'>,
+  roles: Roles<VoterRole>,
+): readonly number[] {
+  const used = new Set(Object.values(roles).flat())
+  return [...headings.keys()].filter((column) => !used.has(column))
+}
+
+function byHeadings(table: Table, kindOfHeading: typeof kindOf): ColumnProposal {
+  const { headings, stated } = table
+  const at = (kind: ColumnKind): readonly number[] =>
+    freeColumns(table, stated).filter((i) => kindOfHeading(headings[i]!) === kind)
+  const named = namesAmong(at)
+  const isUnclear = named.length > 2 || (named.length === 2 && at('name').length === 2)
+  // If the list has no names, the voter numbers or e-mail addresses take their place.
+  const standIns = [...named, ...(stated.id ?? at('id')), ...(stated.email ?? at('email'))]
+  const name = stated.name ?? (named.length > 0 && !isUnclear ? named : standIns.slice(0, 1))
+  const single = (role: 'id' | 'email' | 'weight'): readonly number[] =>
+    stated[role] ??
+    at(role)
+      .filter((i) => !name.includes(i))
+      .slice(0, 1)
+  return {
+    roles: { name, id: single('id'), email: single('email'), weight: single('weight') },
+    rivals: {
+      ...(isUnclear && !stated.name && { name: named }),
+      ...(at('weight').length > 1 && !stated.weight && { weight: at('weight') }),
+    },
+  }
+}
+
+/**
+ * Finds one column for full names, or two for first and last names. The headings "Nom" (French) and "Nombre"
+ * (Spanish) usually mean the full name. But next to "Prénom", "Nom" means the last name, and next to
+ * "Apellidos", "Nombre" means the first name.
+ */
+function namesAmong(at: (kind: ColumnKind) => readonly number[]): readonly number[] {
+  const [first, last, whole] = [at('first'), at('last'), at('name')]
+  if (first.length === 1 && last.length === 1) return [first[0]!, last[0]!]
+  if (whole.length === 1 && last.length === 1) return [whole[0]!, last[0]!]
+  if (whole.length === 1 && first.length === 1) return [first[0]!, whole[0]!]
+  if (whole.length > 0) return whole
+  return at('person').length > 0 ? at('person') : [...first, ...last]
+}
+
+function withoutHeadings(table: Table): ColumnProposal {
+  const { rows, profiles, stated } = table
+  const free = freeColumns(table, stated)
+  const emails = free.filter((i) => rows.every(({ cells }) => /^$|^[^\s@]+@[^\s@]+$/.test(cells[i] ?? '')))
+  const unknown = free.filter((i) => !emails.includes(i))
+  const numbers = unknown.filter((i) => profiles[i]!.shape === 'number')
+  const texts = unknown.filter((i) => !numbers.includes(i))
+  const candidates = [texts, numbers, emails].find(({ length }) => length > 0) ?? []
+  const name = stated.name ?? candidates.slice(0, 1)
+  const email = stated.email ?? emails.filter((i) => !name.includes(i)).slice(0, 1)
+  const hasOpenNumbers = !stated.weight && texts.length > 0 && numbers.length > 0
+  return {
+    roles: { name, id: stated.id ?? [], email, weight: stated.weight ?? [] },
+    rivals: stated.name
+      ? {}
+      : { ...(candidates.length > 1 && { name: candidates }), ...(hasOpenNumbers && { weight: numbers }) },
+  }
+}
+
+/** Fills the roles for which no heading is known, from compound headings and from the cells. */
+function completed(table: Table, { roles: first, rivals }: ColumnProposal): ColumnProposal {
+  const { headings, profiles, stated } = table
+  const compound = byHeadings(table, compoundKindOf).roles
+  const likely = stated.name ?? completedName(table, first.name, compound.name)
+  const worded = stated.name ? undefined : wordsBeside(table, { ...stated, ...first, name: likely })
+  const name = worded === undefined ? likely : [worded]
+  const free = freeColumns(table, { ...stated, ...first, name })
+  const isMail = (i: number): boolean => profiles[i]!.shape === 'email' && profiles[i]!.isVaried
+  const emails = [
+    ...first.email.filter((i) => table.hasHeading || isMail(i)),
+    ...[...name, ...free].filter(isMail),
+  ]
+  const weights = [
+    ...first.weight,
+    ...compound.weight.filter((i) => free.includes(i) && profiles[i]!.shape === 'number'),
+  ]
+  // A hint is not enough for the voter number: "Invoice number" would give one person two codes.
+  const hinted = free.filter((i) => compoundKindOf(headings[i]!) === 'id' && !emails.includes(i))
+  const needsId =
+    first.id.length === 0 && hinted.length > 0 && (name[0] !== first.name[0] || !isUnique(table, name))
+  const ids = needsId ? hinted.filter((i) => profiles[i]!.isFilled && isUnique(table, [i])) : first.id
+  return {
+    roles: {
+      name,
+      id: stated.id ?? (worded === undefined ? ids.slice(0, 1) : likely),
+      email: stated.email ?? emails.slice(0, 1),
+      weight: stated.weight ?? weights.slice(0, 1),
+    },
+    rivals:
+      first.name.length + compound.name.length === 0 && nameLike(table, stated).length > 1
+        ? { ...rivals, name: nameLike(table, stated) }
+        : rivals,
+  }
+}
+
+/** Finds a column of words to replace names that are numbers. Numbers stand in only for missing names. */
+function wordsBeside(table: Table, roles: Roles<VoterRole>): number | undefined {
+  const { headings, profiles, rows } = table
+  const [column, second] = roles.name ?? []
+  if (column === undefined || second !== undefined || profiles[column]!.shape !== 'number') return undefined
+  const numbered = rows.filter(({ cells }) => /\d/.test(cells[column] ?? ''))
+  return nameLike(table, roles).find(
+    (i) =>
+      !isAddressHeading(headings[i]!) &&
+      numbered.every(({ cells }) => /\p{L}/u.test(cells[i] ?? '')) &&
+      !areMarks([...groupValues(numbered.map(({ cells }) => cells[i]!)).values()]),
+  )
+}
+
+function completedName(
+  table: Table,
+  first: readonly number[],
+  compound: readonly number[],
+): readonly number[] {
+  const { headings, profiles, stated, hasHeading } = table
+  if (!hasHeading) return first
+  const isNamed = (columns: readonly number[]): boolean =>
+    columns.some((i) => !['id', 'email'].includes(compoundKindOf(headings[i]!) ?? 'id'))
+  const has = ({ cells }: Row, columns: readonly number[]): boolean => columns.some((i) => cells[i])
+  const isComplete = table.rows.every(
+    (row) => has(row, compound) || !has(row, first) || isTotal(row.cells[first[0]!] ?? ''),
+  )
+  const named = [first, isComplete ? compound : []].find(isNamed)
+  if (named === undefined) {
+    const varied = freeColumns(table, stated).filter(
+      (i) => profiles[i]!.isVaried && kindOf(headings[i]!) !== 'weight',
+    )
+    return [...first, ...nameLike(table, stated), ...compound, ...varied].slice(0, 1)
+  }
+  if (named.length > 1 || profiles[named[0]!]!.hasSpaces) return named
+  const surnames = freeColumns(table, { ...stated, name: named }).filter((i) =>
+    mentions(headings[i]!, 'last'),
+  )
+  return [...named, ...surnames]
+}
+
+/** Returns the columns without a role that could hold names. Those with several words in a cell come first. */
+export function nameLike(table: Table, roles: Roles<VoterRole>): readonly number[] {
+  const { profiles } = table
+  return freeColumns(table, roles)
+    .filter((i) => profiles[i]!.shape === 'words' && profiles[i]!.isFilled && profiles[i]!.isVaried)
+    .sort((a, b) => Number(profiles[b]!.hasSpaces) - Number(profiles[a]!.hasSpaces))
+}
+
+/** Whether these columns together tell all rows apart. Rows that leave them empty do not count. */
+export function isUnique({ rows }: Pick<Table, 'rows'>, columns: readonly number[]): boolean {
+  const keys = rows.map(({ cells }) => nameKey(columns.map((i) => cells[i] ?? '').join(''))).filter(Boolean)
+  return new Set(keys).size === keys.length
+}

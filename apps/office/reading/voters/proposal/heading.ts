@@ -1,0 +1,115 @@
+/** Proposes the row with the headings. */
+
+import { shell } from '../../../../../core/base/index.ts'
+import { headingKey, isHeading, kindOf } from '../../tables/headings.ts'
+import { columnLetter, type Row } from '../../tables/table.ts'
+import { type MappingDoubt, rowMessage } from './doubt.ts'
+import { filledIn, profileOf, sampleOf, shapeOf, usualFilling } from './shapes.ts'
+import { compoundKindOf } from './words.ts'
+
+/** Maximum number of rows that are searched for known headings. Rows above the heading are titles. */
+const TITLE_ROWS_MAX = 10
+
+export interface HeadingProposal {
+  readonly heading: Row | undefined
+  readonly doubts: readonly MappingDoubt[]
+}
+
+/** Finds the heading. `named` has the headings by which the user has named columns. */
+export function proposeHeading(
+  rows: readonly Row[],
+  named: readonly string[],
+  isByWords: boolean,
+): HeadingProposal {
+  const usual = usualFilling(rows)
+  const isFull = (row: Row): boolean => 2 * filledIn(row) > usual
+  const first = rows.find(isFull) ?? rows[0]!
+  // A column's letter can also be a voter's cell, such as ward B.
+  const isLetter = (name: string): boolean =>
+    first.cells.some((_, i) => columnLetter(i) === name.trim().toUpperCase())
+  const names = named.filter((name) => isByWords || !name.split(/[+,]/).every(isLetter))
+  const worded = headingByWords(rows, names)
+  if (worded !== undefined && (isByWords || isNamed(worded, names) || !isVoterLike(worded, first, rows))) {
+    const titles = rows.slice(0, rows.indexOf(worded))
+    const voter = voterAmong(titles, worded, rows)
+    if (voter !== undefined)
+      return { heading: worded, doubts: [{ ...leftOutDoubt(voter, worded), isBlocking: true }] }
+    const full = titles.find((row) => filledIn(row) >= usual)
+    return { heading: worded, doubts: full === undefined ? [] : [leftOutDoubt(full, worded)] }
+  }
+  const below = sampleOf(rows.slice(rows.indexOf(first) + 1))
+  const shapes = first.cells.map((cell, i) => [shapeOf(cell), profileOf(below, i).shape] as const)
+  if (shapes.some(([own]) => own === 'email')) return { heading: undefined, doubts: [] }
+  const alike = shapes.filter(([own, others]) => own === others && own !== 'words' && own !== 'empty').length
+  const unlike = shapes.filter(
+    ([own, others]) =>
+      usual > 1 && (own === 'words' || own === 'code') && others !== own && others !== 'empty',
+  ).length
+  const isKnown = first.cells.some((cell) => compoundKindOf(cell) !== undefined)
+  const isProposed = isKnown ? unlike > 0 || alike === 0 : unlike > alike
+  if (!isProposed || isByWords || below.length === 0)
+    return { heading: undefined, doubts: alike > 0 && unlike === 0 && !isKnown ? [] : [countedDoubt(first)] }
+  if (isKnown && unlike > 0 && alike === 0) return { heading: first, doubts: [] }
+  // Odd cells, such as "n/a" among numbers, must not cost a voter the vote.
+  return { heading: first, doubts: [{ ...leftOutDoubt(first, first), isBlocking: !isKnown }] }
+}
+
+/** Among the first rows, picks the one that the user has named, or else the one with most known headings. */
+export function headingByWords(rows: readonly Row[], named: readonly string[]): Row | undefined {
+  let best: Row | undefined
+  let most = 0
+  for (const row of rows.slice(0, TITLE_ROWS_MAX)) {
+    const score =
+      row.cells.filter((cell) => kindOf(cell) !== undefined).length + (isNamed(row, named) ? 100 : 0)
+    // Prefer a later row only if it has more filled cells, because a voter's name can look like a heading.
+    const isWider = best === undefined || filledIn(row) > filledIn(best)
+    if ((isNamed(row, named) || (isWider && isHeading(row.cells))) && score > most) {
+      best = row
+      most = score
+    }
+  }
+  return best
+}
+
+function isNamed({ cells }: Row, named: readonly string[]): boolean {
+  return named.some((name) => cells.some((cell) => headingKey(cell) === headingKey(name)))
+}
+
+/** Whether a row with a known word, such as the status "Owner", shares that word with a voter below it. */
+function isVoterLike(row: Row, first: Row, rows: readonly Row[]): boolean {
+  if (row.number < first.number)
+    return filledIn(row) === 1 && first.cells.some((cell) => compoundKindOf(cell))
+  const others = sampleOf(rows).filter(({ cells }) => cells.join() !== row.cells.join())
+  const recurs = (cell: string, i: number): boolean => others.some(({ cells }) => cells[i] === cell)
+  return row !== first && row.cells.every((cell, i) => kindOf(cell) === undefined || recurs(cell, i))
+}
+
+/** Finds a title that is probably a voter. The supposed heading is then a voter with an odd name. */
+function voterAmong(titles: readonly Row[], heading: Row, rows: readonly Row[]): Row | undefined {
+  const email = heading.cells.findIndex((cell) => kindOf(cell) === 'email')
+  // One e-mail address above the heading is allowed, because a title can contain the office's address.
+  const addressed = titles.filter(({ cells }) => /^\S[^\s@]*@\S+$/.test(cells[email] ?? ''))
+  const isNarrow = ({ cells }: Row): boolean => cells.length === 1
+  const below = rows.slice(titles.length + 1)
+  const isOneColumn = 2 * below.filter(isNarrow).length >= below.length
+  const isListOfNames = titles.length > 1 && isHeading(titles[0]!.cells) && isOneColumn
+  return isListOfNames && !isNarrow(heading) ? titles[1] : addressed[1] && addressed[0]
+}
+
+function leftOutDoubt(row: Row, heading: Row): MappingDoubt {
+  return {
+    code: 'heading-guessed',
+    message: rowMessage('maybeVoter', row),
+    option: 'headingRow',
+    advice: shell`confirm the heading with --heading-row ${heading.number}, or give another line or none`,
+  }
+}
+
+function countedDoubt(row: Row): MappingDoubt {
+  return {
+    code: 'heading-possible',
+    message: rowMessage('maybeHeading', row),
+    option: 'headingRow',
+    advice: shell`add --heading-row ${row.number} if it is one, or else --heading-row none`,
+  }
+}

@@ -1,0 +1,146 @@
+/** Proposes the rows below the heading that are no voters: sums, repeated headings and footers. */
+
+import { shell } from '../../../../../core/base/index.ts'
+import type { Row } from '../../tables/table.ts'
+import { type Columns, nameIn } from '../columns.ts'
+import { isWeight } from '../weights.ts'
+import type { Table } from './columns.ts'
+import { type MappingDoubt, rowMessage } from './doubt.ts'
+import { isDated, isTitle, isTotal } from './notes.ts'
+import { filledIn, usualFilling } from './shapes.ts'
+import { FOOTER_ROWS_MAX, sumsIn } from './sums.ts'
+
+/** Maximum number of odd rows of one kind that are doubted. If there are more, they are usual in this list. */
+const ODD_ROWS_MAX = 30
+
+export interface RowProposal {
+  readonly skipped: ReadonlySet<number>
+  readonly doubts: readonly MappingDoubt[]
+}
+
+/** `body` also has the rows that the user has left out, because a sum can include them. */
+export function proposeRows(
+  table: Table,
+  body: readonly Row[],
+  heading: Row | undefined,
+  columns: Columns,
+  isByWords: boolean,
+): RowProposal {
+  const { rows } = table
+  const isWide =
+    heading !== undefined &&
+    [columns.weight, columns.id, columns.email].some((i) => i !== undefined && !columns.name.includes(i))
+  const words = heading?.cells.join('\n')
+  const isCalledTotal = (row: Row): boolean =>
+    isTotal(nameIn(row.cells, columns) || labelOf(row)) && !hasEmail(row)
+  const notes = rows.filter(
+    (row, i) =>
+      row.cells.join('\n') === words ||
+      isCalledTotal(row) ||
+      (isWide && i >= rows.length - FOOTER_ROWS_MAX && filledIn(row) === 1 && isDated(labelOf(row))),
+  )
+  const skipped = new Set(notes.map(({ number }) => number))
+  const voters = rows.filter(({ number }) => !skipped.has(number))
+  const usual = usualFilling(voters)
+  const addingUp = notes.some((row) => hasId(row, columns)) ? sumsAmong(rows, table, columns) : []
+  // Suma and Soma are also names. A sum leaves cells empty, or its numbers add up.
+  const isVoterLike = (row: Row): boolean =>
+    !isByWords && usual > 2 && filledIn(row) >= usual && hasId(row, columns) && !addingUp.includes(row)
+  const doubts = new Map<Row, MappingDoubt>(
+    notes
+      .filter(isCalledTotal)
+      .map((row) => [row, { ...doubt('maybeVoter', row), isBlocking: isVoterLike(row) }]),
+  )
+  for (const row of oddRows(voters, columns)) doubts.set(row, doubt('maybeNote', row))
+  const withLeftOut = body.length > rows.length ? body.filter(({ number }) => !skipped.has(number)) : []
+  for (const row of [voters, withLeftOut].flatMap((summed) => sumsAmong(summed, table, columns))) {
+    if (isByWords || !isLabelled(row, columns))
+      doubts.set(row, {
+        ...doubt('maybeSum', row),
+        isBlocking: !isByWords && voters.length > 3 && 2 * filledIn(row) < usual,
+      })
+    else {
+      skipped.add(row.number)
+      // "Total Care Ltd" can hold half of the shares, and a company's name can be in any column.
+      const isBlocking = row.cells.some((cell) => /\p{L}/u.test(cell) && !isWeight(cell))
+      doubts.set(row, { ...doubt('maybeVoter', row), isBlocking })
+    }
+  }
+  const odd = titleOrFooter(voters, heading !== undefined, isWide)
+  if (odd !== undefined && !skipped.has(odd.number))
+    doubts.set(odd, { ...doubt('maybeNote', odd), isBlocking: true })
+  return { skipped, doubts: [...doubts.values()] }
+}
+
+function endsOf(rows: readonly Row[]): readonly Row[] {
+  return [...rows.slice(0, 1), ...rows.slice(-FOOTER_ROWS_MAX)]
+}
+
+/** Finds nearly empty rows, names with a word for a sum, and a name at an end that alone has a digit. */
+function oddRows(rows: readonly Row[], columns: Columns): readonly Row[] {
+  const bare = usualFilling(rows) > 2 ? rows.filter((row) => filledIn(row) === 1) : []
+  const hasDigit = ({ cells }: Row): boolean => columns.name.some((i) => /\d/.test(cells[i] ?? ''))
+  const isDigitOdd = rows.length > 2 && rows.filter(hasDigit).length === 1
+  const isOdd = (row: Row): boolean =>
+    bare.includes(row) || isLabelled(row, columns) || (isDigitOdd && hasDigit(row) && !hasEmail(row))
+  const labelled = columns.weight === undefined ? [] : rows.filter((row) => isLabelled(row, columns))
+  return [
+    ...[bare, labelled].filter(({ length }) => length <= ODD_ROWS_MAX).flat(),
+    ...endsOf(rows).filter(isOdd),
+  ]
+}
+
+function sumsAmong(rows: readonly Row[], { profiles }: Table, columns: Columns): readonly Row[] {
+  const usual = usualFilling(rows)
+  const hasLabel = (row: Row): boolean => isLabelled(row, columns)
+  // Outside the weights, only an unusual row at an end is worth adding up a column.
+  const suspects = endsOf(rows).filter((row) => filledIn(row) < usual || usual < 3 || hasLabel(row))
+  return profiles.flatMap(({ shape }, column) => {
+    const isAmount = shape === 'number' && column !== columns.id && !columns.name.includes(column)
+    const isWanted = column === columns.weight || (isAmount && suspects.some(({ cells }) => cells[column]))
+    const sums = isWanted ? sumsIn(rows, column, hasLabel) : []
+    // Among many columns of small numbers, some always add up by chance.
+    return column === columns.weight || sums.some((row) => suspects.includes(row)) ? sums : []
+  })
+}
+
+/** Whether a row is labelled like a sum: it has no number or address of a voter, and no ordinary name. */
+function isLabelled(row: Row, columns: Columns): boolean {
+  if (hasEmail(row) || hasId(row, columns)) return false
+  const name = nameIn(row.cells, columns)
+  return name === '' || name.split(' ').some(isTotal)
+}
+
+function hasId({ cells }: Row, { id = -1 }: Columns): boolean {
+  return /\d/.test(cells[id] ?? '')
+}
+
+function hasEmail({ cells }: Row): boolean {
+  return cells.some((cell) => cell.includes('@'))
+}
+
+/** Finds a first row that reads like a title, or one of the last rows that alone has a date. */
+function titleOrFooter(voters: readonly Row[], hasHeading: boolean, isWide: boolean): Row | undefined {
+  const [first, second] = voters
+  if (!hasHeading && first && isTitle(labelOf(first)) && !(second && isTitle(labelOf(second)))) return first
+  const [dated, another] = isWide ? [] : voters.filter((row) => isDated(labelOf(row)))
+  if (dated === undefined || another !== undefined) return undefined
+  return dated === first || voters.slice(-FOOTER_ROWS_MAX).includes(dated) ? dated : undefined
+}
+
+/** Returns the first non-empty cell of a row, without a format, which can make a number look like a date. */
+function labelOf({ cells, stored = cells }: Row): string {
+  return stored.find((cell) => cell !== '') ?? ''
+}
+
+const CODES = { maybeVoter: 'sum-left-out', maybeSum: 'sum-possible', maybeNote: 'note-possible' } as const
+
+function doubt(key: keyof typeof CODES, row: Row): MappingDoubt {
+  return {
+    code: CODES[key],
+    message: rowMessage(key, row),
+    option: 'skipRows',
+    lines: [row.number],
+    advice: shell`add --keep-rows ${row.number} if it is a voter, or else --skip-rows ${row.number}`,
+  }
+}

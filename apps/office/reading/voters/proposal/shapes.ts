@@ -1,0 +1,59 @@
+/** Describes the cells of a column by their form alone, without knowing any word. */
+import type { Row } from '../../tables/table.ts'
+import { isWeight } from '../weights.ts'
+
+/** A `code` is one word with a digit, and a `street` has a word and a number. */
+export type Shape = 'empty' | 'email' | 'number' | 'code' | 'street' | 'words'
+
+export function shapeOf(cell: string): Shape {
+  if (cell === '') return 'empty'
+  if (/\S@\S/.test(cell)) return 'email'
+  if (!/\p{Nd}/u.test(cell)) return 'words'
+  if (isWeight(cell)) return 'number'
+  return /\s/.test(cell) && /\p{L}{3}/u.test(cell) ? 'street' : 'code'
+}
+
+export interface Profile {
+  /** The most frequent shape of the cells that are not empty. */
+  readonly shape: Shape
+  /** Whether most rows have a value. */
+  readonly isFilled: boolean
+  /** Whether most values differ from each other. */
+  readonly isVaried: boolean
+  /** Whether most values have several words. */
+  readonly hasSpaces: boolean
+}
+
+/** Maximum number of rows from which a profile is made. */
+const SAMPLE_ROWS_MAX = 200
+
+/** Returns rows that are spread evenly over the list. */
+export function sampleOf(rows: readonly Row[]): readonly Row[] {
+  const step = Math.ceil(rows.length / SAMPLE_ROWS_MAX)
+  return rows.filter((_, i) => i % step === 0)
+}
+
+export function profileOf(rows: readonly Row[], column: number): Profile {
+  const filled = rows.filter(({ cells }) => cells[column])
+  const values = sampleOf(filled).map(({ cells, stored = cells }) => stored[column] ?? '')
+  const counts = new Map<Shape, number>([['empty', 0]])
+  for (const shape of values.map(shapeOf)) counts.set(shape, (counts.get(shape) ?? 0) + 1)
+  return {
+    shape: [...counts].sort((a, b) => b[1] - a[1])[0]![0],
+    isFilled: 2 * filled.length > rows.length,
+    isVaried: 2 * new Set(values).size > values.length,
+    hasSpaces: 2 * values.filter((value) => /\s/.test(value)).length > values.length,
+  }
+}
+
+export function filledIn({ cells }: Row): number {
+  return cells.filter((cell) => cell !== '').length
+}
+
+/** Returns the median number of filled cells in a row. */
+export function usualFilling(rows: readonly Row[]): number {
+  const counts = sampleOf(rows)
+    .map(filledIn)
+    .sort((a, b) => a - b)
+  return counts[counts.length >> 1] ?? 0
+}

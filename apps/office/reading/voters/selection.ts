@@ -1,0 +1,91 @@
+/**
+ * Selects the rows of a list by the values in one column. Offices often keep one list and mark it, as in
+ * "Voted on paper: yes" or "Status: Deceased".
+ */
+import { ok, type Refusal, type Result } from '../../../../core/base/index.ts'
+import { unclear } from '../../encodings/unclear.ts'
+import type { Message } from '../../message.ts'
+import { mappedColumns, namedColumns, typedColumn } from '../tables/mapping.ts'
+import type { Row } from '../tables/table.ts'
+import type { MappingOptions, RowSelection } from './mapping.ts'
+import { columnsText, type MappingDoubt } from './proposal/doubt.ts'
+import { isTick } from './proposal/marks.ts'
+import { groupValues, type ValueGroup, valueKey, valuesMessage } from './values.ts'
+
+/** A selection as it applies to one table. */
+export interface Selection {
+  readonly only: RowSelection
+  /** The selecting column, counted from 0. */
+  readonly column: number
+  /** The rows that would be voters without the selection. */
+  readonly among: readonly Row[]
+}
+
+/** Finds the selection of the options, or else of their mapping; undefined if all rows are meant. */
+export function selectionOf(
+  { only: typed, allRows, mapping }: MappingOptions,
+  headings: readonly string[],
+  among: readonly Row[],
+): Result<Selection | undefined, Refusal<'voters-invalid'>> {
+  const only = typed ?? (allRows ? undefined : mapping?.only)
+  if (only === undefined) return ok(undefined)
+  const named = typeof typed?.column === 'string' ? typedColumn(typed.column, headings) : undefined
+  const found =
+    named === undefined
+      ? mappedColumns([only.column], headings, typed ? headings : mapping?.headings)
+      : ok([named])
+  if (!found.ok)
+    return unclear('voters-invalid', 'only', `${found.error.detail}. Choose the rows with --only`)
+  const column = namedColumns({ only: found.value }, headings).only![0]!
+  return ok({ only: { column, values: only.values }, column: found.value[0]!, among })
+}
+
+/** Returns the numbers of those `rows` that have none of the selected values. */
+export function unselectedLines(selection: Selection | undefined, rows: readonly Row[]): ReadonlySet<number> {
+  const left = selection ? valuesOf({ ...selection, among: rows }).left : []
+  return new Set(left.flatMap(({ places }) => places.map((place) => rows[place]!.number)))
+}
+
+/** Groups rows by one column. Stops after more than `max` groups. */
+export function groupsIn(rows: readonly Row[], column: number, max?: number): readonly ValueGroup[] {
+  const cells = rows.map((row) => row.cells[column] ?? '')
+  return [...groupValues(cells, max).values()]
+}
+
+function valuesOf({ only, column, among }: Selection): Record<'taken' | 'left', readonly ValueGroup[]> {
+  const groups = new Map(groupsIn(among, column).map((group) => [valueKey(group.value), group]))
+  const wanted = new Map(only.values.map((value) => [valueKey(value), value]))
+  return {
+    taken: [...wanted].map(([key, value]) => groups.get(key) ?? { value, places: [] }),
+    left: [...groups].flatMap(([key, group]) => (wanted.has(key) ? [] : [group])),
+  }
+}
+
+/** Says which values are taken and which are left out, each with its number of rows. */
+export function selectionMessage(selection: Selection, headings: readonly string[]): Message {
+  const { taken, left } = valuesOf(selection)
+  const columns = columnsText([selection.column], headings)
+  return (t) =>
+    t.mapping.selected({ columns, taken: valuesMessage(taken)(t), left: valuesMessage(left)(t) || '0' })
+}
+
+/** Returns a doubt if a selected value is in no row, or if only some kinds of tick are selected. */
+export function selectionDoubts(
+  selection: Selection | undefined,
+  headings: readonly string[],
+): readonly MappingDoubt[] {
+  if (selection === undefined) return []
+  const { taken, left } = valuesOf(selection)
+  const absent = taken.filter(({ places }) => places.length === 0)
+  const splitsTicks = [taken, left].every((groups) => groups.some(({ value }) => isTick(value)))
+  if (absent.length === 0 && !splitsTicks) return []
+  return [
+    {
+      code: 'values-doubtful',
+      message: selectionMessage(selection, headings),
+      option: 'only',
+      advice: 'check the values, and give --only once for each value that is meant',
+      isBlocking: absent.length === taken.length,
+    },
+  ]
+}

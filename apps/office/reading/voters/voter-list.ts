@@ -1,0 +1,351 @@
+/**
+ * Reads the list of voters in three steps: the file gives cells (`reading/`), a mapping says what they mean
+ * (`layout.ts`), and this module reads each row strictly by that mapping.
+ */
+import { createHash } from 'node:crypto'
+import { isDeepStrictEqual } from 'node:util'
+import { ok, present, type Refusal, type Result, refuse, shell } from '../../../../core/base/index.ts'
+import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
+import { unclear } from '../../encodings/unclear.ts'
+import { problemLine } from '../../problem.ts'
+import { earlierSheet } from '../tables/earlier.ts'
+import { optionValue } from '../tables/mapping.ts'
+import { hasDoubtfulSign, wholeNumberIn, withoutExponent } from '../tables/numbers.ts'
+import { type ListRefusal, readList } from '../tables/read.ts'
+import { cellName, columnLetter, extraCells, type UnclearCell, unclearText } from '../tables/table.ts'
+import type { Address } from './addresses/address-roles.ts'
+import { beleniosJson } from './belenios-list.ts'
+import { type Columns, nameIn } from './columns.ts'
+import { addressOf, type Cells, type Layout, layoutOf, otherHeadingsOf } from './layout.ts'
+import type { MappingOptions } from './mapping.ts'
+import { cleanName, faultOfName, nameKey } from './names.ts'
+import { isUnique } from './proposal/columns.ts'
+import { rowText } from './proposal/doubt.ts'
+import { unclearCellsOf, withoutRounding } from './unclear-cells.ts'
+import { readWeights, type Weights } from './weights.ts'
+import { withPlainNumbers } from './whole-numbers.ts'
+
+export interface Voter {
+  readonly name: string
+  readonly weight: bigint
+  /** The weight as the list shows it. Set only if the weights were scaled. */
+  readonly typedWeight?: string
+  /** The weight of one vote (`scale.ts`). The default is 1. */
+  readonly weightScale?: bigint
+  /** A voter number or other text that distinguishes voters with the same name. */
+  readonly id?: string
+  readonly email?: string
+  /** The cells of all other columns, in the order of {@link VoterList.otherColumns}. */
+  readonly others?: readonly string[]
+  /** The voter as release 0.5 read them from a workbook, if that differs (`reading/tables/earlier.ts`). */
+  readonly earlier?: Omit<Voter, 'weight'>
+}
+
+export interface VoterOptions extends MappingOptions {
+  /** Whether an election may already rely on the list. An unclear cell then causes only a warning. */
+  readonly isInUse?: boolean
+  /**
+   * Whether a proposal goes by the words of the headings alone, if that reads the list. This is the default
+   * for a list in use without a mapping, whose election may rely on that reading.
+   */
+  readonly isByWords?: boolean
+}
+
+/** A line that was left out because it does not name a voter. */
+export interface LeftOut {
+  readonly line: number
+  readonly text: string
+}
+
+export interface VoterList {
+  readonly voters: readonly Voter[]
+  /** The line number of each voter, counting from 1. */
+  readonly lines: readonly number[]
+  /** Whether the list has a column with each voter's number of votes. */
+  readonly isWeighted: boolean
+  /** The headings of all columns other than name, votes, id and e-mail address. */
+  readonly otherColumns: readonly string[]
+  /** The headings, among `otherColumns`, of the postal address. */
+  readonly address: Address
+  /** The headings, among `otherColumns`, that the mapping names for the ballot papers. */
+  readonly paperColumns: readonly string[]
+  /** The number by which the typed weights were multiplied to make them whole. */
+  readonly weightScale: bigint
+  readonly layout: Layout
+  /** The file's encoding. Set only for a text file that is not UTF-8. */
+  readonly encoding?: string
+  readonly leftOut: readonly LeftOut[]
+  /** The cells that a spreadsheet program may show differently, if there are any. */
+  readonly unclear?: readonly UnclearCell[]
+}
+
+/** A fault's kind and line numbers. The clerk's desk uses them to describe the fault in other languages. */
+export interface LineFault {
+  readonly kind: 'name-missing' | 'votes-unclear' | 'cell-unclear' | 'cell-unread' | 'twice'
+  readonly lines: readonly number[]
+  /** The voter's name in the list. For `cell-unread`, the cell's name, such as B3. */
+  readonly name: string
+}
+
+export type VoterRefusal = (Refusal<'voters-invalid'> & { readonly fault?: LineFault }) | ListRefusal
+
+/**
+ * Reads the voters from a file in any format that `readList` supports. An error names the line and says how
+ * to fix it.
+ */
+export function readVoterList(
+  bytes: Uint8Array,
+  options: VoterOptions = {},
+): Result<VoterList, VoterRefusal> {
+  const cells = cellsIn(bytes, options)
+  if (!cells.ok) return cells
+  const read = (source: Cells, isByWords: boolean): Result<VoterList, VoterRefusal> => {
+    const layout = layoutOf(source, options, isByWords)
+    return layout.ok ? votersOf(layout.value, options) : layout
+  }
+  if (options.isByWords ?? (options.isInUse && options.mapping === undefined)) {
+    const shown = read(cells.value, true)
+    if (shown.ok) return shown
+    // A running election must go on with every list that release 0.5 accepted.
+    const earlier = options.isInUse
+      ? read({ ...cells.value, sheets: cells.value.sheets.map(earlierSheet) }, true)
+      : shown
+    if (earlier.ok) return earlier
+  }
+  return read(cells.value, false)
+}
+
+/** Returns the mapping and its doubts without reading the voters, so that the user can correct it first. */
+export function mapVoters(bytes: Uint8Array, options: MappingOptions = {}): Result<Layout, VoterRefusal> {
+  const cells = cellsIn(bytes, options)
+  return cells.ok ? layoutOf(cells.value, options, false) : cells
+}
+
+function cellsIn(bytes: Uint8Array, { mapping, ...options }: MappingOptions): Result<Cells, ListRefusal> {
+  const fileHash = createHash('sha256').update(bytes).digest('hex')
+  const json = beleniosJson(bytes)
+  if (json !== undefined) return ok({ sheets: [json], fileHash })
+  // The next file may have been saved in another encoding.
+  const encoding = (mapping?.fileHash ?? fileHash) === fileHash ? mapping?.encoding : undefined
+  const list = readList(bytes, { ...present({ encoding, separator: mapping?.separator }), ...options })
+  return list.ok ? ok({ ...list.value, sheets: list.value.sheets.map(withPlainNumbers), fileHash }) : list
+}
+
+function votersOf(layout: Layout, options: VoterOptions): Result<VoterList, VoterRefusal> {
+  const { columns, rows, mapping } = layout
+  const unclearCells = unclearCellsOf(layout)
+  const vital = unclearCells.filter(({ isVital }) => isVital)
+  if (vital[0] !== undefined && !options.isInUse)
+    return refuseLines(
+      { kind: 'cell-unread', lines: [vital[0].row], name: cellName(vital[0]) },
+      unclearText(vital[0]),
+    )
+  // A possible sum stays a voter, so a list in use is still read as it was.
+  const blocking = layout.doubts.find(
+    ({ isBlocking, code }) => isBlocking && !(options.isInUse && code === 'sum-possible'),
+  )
+  if (blocking !== undefined) return unclear('voters-invalid', blocking.option, problemLine(blocking))
+  if (rows.length === 0) return refuse('voters-invalid', 'there is no voter in it')
+  if (columns.name.length === 0)
+    return unclear('voters-invalid', 'nameColumn', 'no column has the names; choose it with --name-column')
+  const stray = strayNumber(layout, options)
+  if (stray !== undefined) return stray
+  const weights = weightsOf(layout)
+  if (!weights.ok) return weights
+  const { scale } = weights.value
+  const cellsOf = withoutRounding(vital)
+  const voters: Voter[] = []
+  for (const [i, row] of rows.entries()) {
+    const votes = {
+      weight: weights.value.weights[i]!,
+      ...(scale > 1n && { typedWeight: row.cells[columns.weight!]!, weightScale: scale }),
+    }
+    const voter = voterOf(cellsOf(row), columns, votes)
+    if (!voter.ok) {
+      const fault = { kind: voter.error.code, lines: [row.number], name: nameIn(row.cells, columns) }
+      const other =
+        fault.kind === 'name-missing'
+          ? '. Otherwise add a further column with --name-column, as in A+B+C'
+          : ''
+      return refuseLines(
+        fault,
+        `line ${row.number}: ${voter.error.detail}${skipAdvice([row.number])}${other}`,
+      )
+    }
+    const earlier = row.earlier && voterOf(row.earlier, columns, votes)
+    const differs = earlier?.ok && !isDeepStrictEqual(earlier.value, voter.value)
+    voters.push(differs ? { ...voter.value, earlier: earlier.value } : voter.value)
+  }
+  const fault = faultOfAll(voters, scale)
+  if (fault !== undefined) return refuse('voters-invalid', fault)
+  const double = twice(voters, layout)
+  if (double !== undefined) return double
+  return ok({
+    voters,
+    lines: rows.map(({ number }) => number),
+    isWeighted: columns.weight !== undefined,
+    otherColumns: [...columns.others.keys()],
+    address: addressOf(layout),
+    paperColumns: otherHeadingsOf(layout, 'papers'),
+    weightScale: scale,
+    layout,
+    ...present({ encoding: mapping.encoding }),
+    leftOut: layout.leftOut.map((row) => ({ line: row.number, text: rowText(row) })),
+    ...(unclearCells.length > 0 && { unclear: unclearCells }),
+  })
+}
+
+function refuseLines(fault: LineFault, detail: string): { readonly ok: false; readonly error: VoterRefusal } {
+  return { ok: false, error: { code: 'voters-invalid', detail, fault } }
+}
+
+function skipAdvice(lines: readonly number[]): string {
+  const which = lines.length === 1 ? 'the line is no voter' : 'these are no voters'
+  return `. If ${which}, add ${shell`--skip-rows ${lines.join()}`}`
+}
+
+function weightsOf({ rows, columns, mapping }: Layout): Result<Weights, VoterRefusal> {
+  const { weight } = columns
+  if (weight === undefined) return ok({ weights: rows.map(() => 1n), scale: 1n })
+  const texts = rows.map(({ cells, stored = cells }) => stored[weight] ?? '')
+  // A workbook stores its numbers with a dot, whatever it shows.
+  const isStored = rows.every(({ cells }, i) => texts[i] !== cells[weight] || /^\d*$/.test(texts[i]!))
+  const read = readWeights(texts, isStored ? '.' : mapping.decimalSign)
+  const zeros = read.ok ? rows.filter((_, i) => read.value.weights[i] === 0n) : []
+  if (read.ok && zeros.length === 0) return read
+  const faulty = read.ok ? zeros : [rows[read.error.index]!]
+  const [lines, name] = [faulty.map(({ number }) => number), nameIn(faulty[0]!.cells, columns)]
+  const detail = `line ${lines[0]}: "${name}": ${read.ok ? '0 votes' : read.error.detail}`
+  if (!read.ok && read.error.code === 'ambiguous')
+    return unclear('voters-invalid', 'decimalSign', `${detail}; add --decimal-sign . or --decimal-sign ,`)
+  return refuseLines(
+    { kind: 'votes-unclear', lines, name },
+    `${detail}${skipAdvice(lines)}. If each voter has one vote, add --weight-column none`,
+  )
+}
+
+/** Finds a number after the last heading. It can be a weight, or the decimals that a comma has cut off one. */
+function strayNumber(
+  { rows, heading, roles, columns }: Layout,
+  options: VoterOptions,
+): ReturnType<typeof refuseLines> | undefined {
+  if (heading === undefined) return undefined
+  const isStated = (options.weightColumn ?? options.mapping) !== undefined
+  const last = Math.max(heading.cells.length - 1, ...Object.values(roles).flat())
+  // A list in use may have been accepted with a number such as 1.250 there.
+  const isNumber = (cell: string): boolean =>
+    Boolean(wholeNumberIn(cell)) || (!options.isInUse && hasDoubtfulSign(cell))
+  for (const row of rows) {
+    if (isStated && (columns.weight === undefined || extraCells(row, heading) <= 0)) continue
+    const column = (row.stored ?? row.cells).findIndex((cell, i) => i > last && isNumber(cell))
+    if (column === -1) continue
+    return refuseLines(
+      { kind: 'cell-unclear', lines: [row.number], name: nameIn(row.cells, columns) },
+      `line ${row.number}: nothing says what the number "${row.cells[column]}" in column ${column + 1} is; ` +
+        (columns.weight === undefined
+          ? shell`add --weight-column ${columnLetter(column)} or --weight-column none`
+          : 'write a heading above it, or put a number with a decimal comma in quotation marks'),
+    )
+  }
+  return undefined
+}
+
+function voterOf(
+  cells: readonly string[],
+  columns: Columns,
+  votes: Pick<Voter, 'weight' | 'typedWeight'>,
+): Result<Voter, Refusal<LineFault['kind']>> {
+  const { id, email, others } = columns
+  const name = nameIn(cells, columns)
+  if (name === '') return refuse('name-missing', 'the name is missing')
+  const fault = faultOfName(name) ?? faultOfCell(name)
+  if (fault !== undefined) return refuse('cell-unclear', fault)
+  if (name.indexOf('@') !== name.lastIndexOf('@'))
+    return refuse('cell-unclear', `"${name}" has several e-mail addresses; write one voter on each line`)
+  const written = id === undefined ? '' : cleanName(cells[id] ?? '')
+  const number = withoutExponent(written) ?? written
+  const wrongNumber = faultOfCell(written)
+  if (wrongNumber !== undefined) return refuse('cell-unclear', wrongNumber)
+  const address = email === undefined ? '' : cleanName(cells[email] ?? '')
+  return ok({
+    name,
+    ...votes,
+    ...(number !== '' && { id: number }),
+    ...(address !== '' && { email: address }),
+    ...(others.size > 0 && { others: [...others.values()].map((i) => cells[i] ?? '') }),
+  })
+}
+
+/** Returns an error message if a spreadsheet program or a wrong encoding has corrupted a cell's text. */
+function faultOfCell(text: string): string | undefined {
+  if (/^#(?:NAME\?|REF!|N\/A|VALUE!|DIV\/0!|NUM!|NULL!|#+)/.test(text))
+    return `the cell has the error ${text}; repair its formula`
+  if (withoutExponent(text) === undefined)
+    return (
+      `the spreadsheet program has shortened a long number to ${text}; ` +
+      'format its column as text, and enter the number again'
+    )
+  return /\p{L}\?+\p{L}|^\?[?\s]+$|\?{2}/u.test(text)
+    ? `letters of "${text}" were lost when the file was saved; ` +
+        'save it again from its source as "CSV UTF-8" or .xlsx'
+    : undefined
+}
+
+/**
+ * Checks the number of voters and their total votes against the ledger's limits, so that no letters are made
+ * from a list that is too large.
+ */
+function faultOfAll(voters: readonly Voter[], scale: bigint): string | undefined {
+  const total = voters.reduce((sum, { weight }) => sum + weight, 0n)
+  if (voters.length > MAX_VOTERS)
+    return `there are ${voters.length} voters; an election has at most ${MAX_VOTERS}`
+  if (total <= MAX_TOTAL_WEIGHT) return undefined
+  return (
+    `the voters have ${total} votes altogether; ` +
+    `an election counts at most ${MAX_TOTAL_WEIGHT}. ` +
+    (scale === 1n
+      ? 'Divide all of them by the same number'
+      : `They were multiplied by ${scale}; round them to fewer decimals`)
+  )
+}
+
+/**
+ * Finds a person who is on the list twice, perhaps in two spellings. Voter numbers and e-mail addresses
+ * distinguish different people with the same name.
+ */
+function twice(voters: readonly Voter[], layout: Layout): ReturnType<typeof refuseLines> | undefined {
+  const seen = new Map<string, number>()
+  for (const [i, voter] of voters.entries()) {
+    const key = nameKey(voter.name)
+    const detail = voter.id ?? voter.email
+    const full = detail === undefined ? key : `${key}\n${nameKey(detail)}`
+    const earlier = seen.get(full)
+    if (earlier !== undefined) {
+      const other = voters[earlier]!.name
+      const spelling =
+        other === voter.name ? `"${other}" is` : `"${other}" and "${voter.name}" are the same name`
+      const lines = [earlier, i].map((place) => layout.rows[place]!.number)
+      return refuseLines(
+        { kind: 'twice', lines, name: voter.name },
+        `${spelling} on lines ${lines.join(' and ')}; ` +
+          shell`if they are one person, add --skip-rows ${lines[1]!}. ` +
+          `Otherwise ${namesakeAdvice(layout)}`,
+      )
+    }
+    seen.set(full, i)
+    // Also remember the name alone, because a later line without a voter number could mean any voter with
+    // this name.
+    if (!seen.has(key)) seen.set(key, i)
+  }
+  return undefined
+}
+
+function namesakeAdvice(layout: Layout): string {
+  const isFull = (column: number): boolean => layout.rows.every(({ cells }) => cells[column])
+  const column = layout.headings.findIndex(
+    (_, i) => isFull(i) && isUnique(layout, [...layout.columns.name, i]),
+  )
+  return column === -1
+    ? 'give both lines different numbers or e-mail addresses'
+    : shell`name a column that tells them apart, such as --id-column ${optionValue(column, layout.headings)}`
+}

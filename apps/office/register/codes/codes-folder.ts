@@ -1,0 +1,33 @@
+/** Finds a folder for an election's voting codes. Each election needs its own. */
+import { createReadStream } from 'node:fs'
+import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
+import { exists } from '../../../../node/home/home.ts'
+import { requireFree } from '../../files.ts'
+import { credentialsIn, registerIn } from './credentials-file.ts'
+
+/** Maximum number of bytes in which a register's seal is sought. It stands in the first voter's line. */
+const HEAD_BYTES = 4096
+
+/** Fails if the folder has codes already. */
+export async function requireNoCodes(folder: string): Promise<void> {
+  for (const path of await filesIn(folder)) await requireFree(path)
+}
+
+/** Returns the folder to advise for an election, and whether it has that election's codes. No seal is verified. */
+export async function codesFolder(
+  id: string,
+  usual = './letters',
+): Promise<{ readonly folder: string; readonly hasCodes: boolean }> {
+  for (let number = 1; ; number++) {
+    const folder = number === 1 ? usual : `${usual}-${number}`
+    const found = await Promise.all((await filesIn(folder)).map((path) => exists(path)))
+    if (!found.includes(true)) return { folder, hasCodes: false }
+    const head = await text(createReadStream(await registerIn(folder), { end: HEAD_BYTES })).catch(() => '')
+    if (head.includes(`seal:${id}:`)) return { folder, hasCodes: true }
+  }
+}
+
+async function filesIn(folder: string): Promise<readonly string[]> {
+  return [await credentialsIn(folder), await registerIn(folder), join(folder, 'roll.json')]
+}

@@ -1,0 +1,255 @@
+/**
+ * Compares a roll with a registrar's own list of voters. A roll has no names, so the comparison needs a
+ * register to link credentials to people. The register must contain exactly the credentials on the roll and
+ * exactly the people on the list, and the weights must match.
+ *
+ * The comparison does not prove that each person has received the credential that the register lists for
+ * them.
+ */
+import { toHex } from '../../../../core/base/index.ts'
+import type { FlatRoll, RollEntry } from '../../../../core/election/index.ts'
+import type { Exchange } from '../../../../core/election/internal.ts'
+import { OfficeError } from '../../error.ts'
+import { PAPER_FAULTS_MAX } from '../../limits.ts'
+import { byReadings, Directory, type Person, personKey, readingsOf } from '../../reading/voters/directory.ts'
+import { nameKey } from '../../reading/voters/names.ts'
+import type { Voter } from '../../reading/voters/voter-list.ts'
+import type { Registered } from './register.ts'
+
+/** The differences between a register and a list of voters, as lists of names. */
+export interface PeopleDifferences {
+  /** People in the register who are not on the list, or who have a second credential. */
+  readonly strangers: readonly string[]
+  /** Voters on the list who have no credential. */
+  readonly missing: readonly string[]
+  /** Voters whose weight on the roll differs from their weight in the list. */
+  readonly reweighted: readonly string[]
+}
+
+/** Thrown when the people on a roll differ from the people on the list of voters. */
+export class PeopleDiffer extends OfficeError {
+  readonly differences: PeopleDifferences
+  constructor(differences: PeopleDifferences) {
+    const parts = [
+      some('not on your list, or twice on the roll', differences.strangers),
+      some('without a credential', differences.missing),
+      some('with another weight', differences.reweighted),
+    ]
+    super(
+      'people-differ',
+      'the roll does not have the people of your list. ' +
+        `${parts.join('')}Do not sign it; call the registrar who made it`,
+    )
+    this.differences = differences
+  }
+}
+
+function some(what: string, names: readonly string[]): string {
+  return names.length === 0 ? '' : `${names.length} ${what}: ${quotedNames(names)}. `
+}
+
+/** Quotes the first few names of a list, for an error message. */
+export function quotedNames(names: readonly string[]): string {
+  const shown = names.slice(0, PAPER_FAULTS_MAX).map((name) => `"${name}"`)
+  return [...shown, ...(names.length > shown.length ? ['...'] : [])].join(', ')
+}
+
+/** A voter of the registrar's own list, with the public credential in hexadecimal. */
+export interface ComparedVoter extends Voter {
+  readonly credential: string
+}
+
+/** The voters who are on a roll, in the order of the list. */
+export interface ComparedPeople {
+  readonly voters: readonly ComparedVoter[]
+  /**
+   * The voters who have the weight that this exchange is for, but no ticket on its roll. Empty unless the
+   * roll belongs to an exchange.
+   */
+  readonly withoutTicket: readonly string[]
+  /** Voters who are not on the roll, if the roll may leave people out. */
+  readonly omitted: readonly string[]
+  /**
+   * Voters whose line in the register has a voter number or e-mail address that is not in their row of the
+   * list.
+   */
+  readonly aliased: readonly string[]
+}
+
+/**
+ * Compares the people in a register with the list of voters, and throws if they differ. Voters are allowed to
+ * be missing from the register in two cases: if `mayOmit` is set, or if the roll belongs to an exchange. An
+ * exchange's roll has only the voters who enrolled for that exchange.
+ */
+export function comparePeople(
+  entries: readonly RollEntry[],
+  register: readonly Registered[],
+  list: readonly Voter[],
+  exchange?: Exchange,
+  mayOmit = false,
+): ComparedPeople {
+  if (register.some(({ isSecret }) => isSecret))
+    throw new OfficeError(
+      'register-secret',
+      "the file given as the register has the voters' secret codes, " +
+        'and anybody who has it can vote in their place. The right file is register.csv. ' +
+        'If another registrar sent you this one, delete it and tell them',
+    )
+  const weights = new Map(entries.map(({ credential, weight }) => [toHex(credential), weight]))
+  const credentials = register.map((person) => toHex(person.credentialOf()))
+  requireWhole(credentials, weights)
+  const find = finderOf(list)
+  const listed = new Set(list.flatMap(cellsOf))
+  const marks = new Set(list.flatMap(marksOf))
+  const found = new Map<Voter, string>()
+  const strangers: string[] = []
+  const reweighted: string[] = []
+  const borrowers: string[] = []
+  const aliased: string[] = []
+  for (const [i, person] of register.entries()) {
+    const voter = find(person)
+    if (voter === undefined || found.has(voter)) {
+      strangers.push(labelOf(person))
+      continue
+    }
+    found.set(voter, credentials[i]!)
+    const aliases = aliasesOf(person, voter)
+    const isBorrowed =
+      aliases.some((alias) => listed.has(nameKey(alias))) || hasMarkOfAnother(person, voter, marks)
+    if (isBorrowed) borrowers.push(labelOf(voter))
+    if (aliases.length > 0) aliased.push(`${labelOf(voter)}: ${aliases.join(', ')}`)
+    if (voter.weight !== (exchange?.weight ?? weights.get(credentials[i]!))) reweighted.push(labelOf(voter))
+  }
+  const absent = list.filter((voter) => !found.has(voter))
+  const omitted = exchange === undefined ? absent.map(labelOf) : []
+  const missing = mayOmit ? [] : omitted
+  if (strangers.length + missing.length + reweighted.length > 0)
+    throw new PeopleDiffer({ strangers, missing, reweighted })
+  if (borrowers.length > 0)
+    throw new OfficeError(
+      'register-unfit',
+      'the register gives these people a number or an address that means another voter of your list: ' +
+        `${quotedNames(borrowers)}. That voter could not be struck off after voting on paper. ` +
+        'Do not sign; ask for a corrected register',
+    )
+  return {
+    voters: list.flatMap((voter) => (found.has(voter) ? [{ ...voter, credential: found.get(voter)! }] : [])),
+    withoutTicket: absent.filter(({ weight }) => weight === exchange?.weight).map(labelOf),
+    omitted,
+    aliased,
+  }
+}
+
+/**
+ * Returns the values in a voter's row of the list, normalised with `nameKey`. A polling station can identify
+ * the voter by any of these values.
+ */
+export function cellsOf({
+  name,
+  id = '',
+  email = '',
+  others = [],
+  earlier,
+}: Person & Pick<Voter, 'others'>): readonly string[] {
+  const keys = [name, id, email, ...others].map(nameKey).filter((key) => key !== '')
+  return earlier === undefined ? keys : [...keys, ...cellsOf(earlier)]
+}
+
+/**
+ * Returns the voter number and the e-mail address from a line of the register, each only if it is missing
+ * from the voter's row of the list.
+ */
+function aliasesOf({ id = '', email = '' }: Person, voter: Voter): readonly string[] {
+  const own = cellsOf(voter)
+  return [id, email].filter((text) => nameKey(text) !== '' && !own.includes(nameKey(text)))
+}
+
+/** Returns a person's name, voter number and e-mail address, normalised with `nameKey`. */
+function marksOf({ name, id = '', email = '' }: Person): readonly string[] {
+  return cellsOf({ name, id, email })
+}
+
+/**
+ * Whether a line of the register gives `voter` a number or e-mail address that identifies another voter, by
+ * matching that voter's name, number or e-mail address. The result is true even if `voter` has the same text
+ * in an unrelated column, such as the house number.
+ */
+function hasMarkOfAnother(
+  { id = '', email = '' }: Person,
+  voter: Voter,
+  marks: ReadonlySet<string>,
+): boolean {
+  return [id, email].map(nameKey).some((key) => marks.has(key) && !marksOf(voter).includes(key))
+}
+
+/** Fails unless the register contains each credential on the roll exactly once, and no other credentials. */
+function requireWhole(credentials: readonly string[], roll: ReadonlyMap<string, bigint>): void {
+  const named = new Set(credentials.filter((credential) => roll.has(credential))).size
+  if (named === roll.size && named === credentials.length) return
+  throw new OfficeError(
+    'register-unfit',
+    `the register does not belong to this roll: it lacks ${roll.size - named} of the roll's credentials, ` +
+      `and ${credentials.length - named} of its lines repeat a credential or have another one. ` +
+      'Ask for the register that was made with the roll',
+  )
+}
+
+/**
+ * Returns a function that finds the voter for a line of a register. The names must match. If both the line
+ * and the voter have a voter number, the numbers must match too. Otherwise, if both have an e-mail address,
+ * the addresses must match.
+ */
+export function finderOf<T extends Person>(
+  list: readonly T[],
+  known?: Directory<T>,
+): (person: Person) => T | undefined {
+  const exact = byReadings(list, personKey)
+  let directory = known
+  return (person) => {
+    const same = exact.get(personKey(person))
+    if (same !== undefined) return same
+    // Built only if needed, because it takes seconds for a long list.
+    directory ??= new Directory(list)
+    const found = directory.find(person)
+    return typeof found === 'object' && readingsOf(found).some((one) => isSamePerson(person, one))
+      ? found
+      : undefined
+  }
+}
+
+function isSamePerson(person: Person, voter: Person): boolean {
+  const [name, id, email] = personKey(person).split('\n')
+  const own = personKey(voter).split('\n')
+  // In an entry that a voter has handed in, the name field can hold the voter's number or e-mail address.
+  if (id === '' && email === '') return own.includes(name!)
+  if (name !== own[0]) return false
+  if (id !== '' && own[1] !== '') return id === own[1]
+  return email === '' || own[2] === '' || email === own[2]
+}
+
+/** Returns a person's name, followed by their number or e-mail address in brackets if they have one. */
+export function labelOf({ name, id = '', email = '' }: Person): string {
+  const mark = id || email
+  return mark === '' ? name : `${name} (${mark})`
+}
+
+/**
+ * Fails unless, for each weight, the roll and the list have the same number of voters. Without a register,
+ * nothing more can be compared.
+ */
+export function compareNumbers(file: string, roll: FlatRoll, path: string, voters: readonly Voter[]): void {
+  const counts = new Map<bigint, number>()
+  for (const { weight } of voters) counts.set(weight, (counts.get(weight) ?? 0) + 1)
+  for (const weight of roll.weights) counts.set(BigInt(weight), (counts.get(BigInt(weight)) ?? 0) - 1)
+  const odd = [...counts].find(([, difference]) => difference !== 0)
+  if (odd === undefined) return
+  const [weight, difference] = odd
+  const direction = difference > 0 ? 'fewer' : 'more'
+  const gap = `${Math.abs(difference)} ${direction}`
+  throw new OfficeError(
+    'roll-differs',
+    roll.voters !== voters.length
+      ? `${file} has ${roll.voters} voters and ${path} has ${voters.length}`
+      : `${file} has ${gap} voters of weight ${weight} than ${path}`,
+  )
+}

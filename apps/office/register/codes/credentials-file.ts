@@ -1,0 +1,158 @@
+/**
+ * Reads the files that say who has which credential: `credentials.csv` with private credentials, and
+ * `register.csv` with public credentials. A file might have been opened and saved in a spreadsheet program,
+ * so columns are found by their headings. If there is no heading row, the first two columns are the name and
+ * the credential.
+ */
+
+import { join } from 'node:path'
+import { ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
+import { isCredential } from '../../../../core/election/index.ts'
+import { exists } from '../../../../node/home/home.ts'
+import { readBytesAs } from '../../files.ts'
+import { CREDENTIALS_BYTES_MAX } from '../../limits.ts'
+import { headingKey, kindOf } from '../../reading/tables/headings.ts'
+import { readList } from '../../reading/tables/read.ts'
+import type { Row, Sheet } from '../../reading/tables/table.ts'
+import type { Person } from '../../reading/voters/directory.ts'
+import { cleanName, faultOfName } from '../../reading/voters/names.ts'
+import { SPARE_CODES_FILE } from './spares/lines.ts'
+import { credentialsOf, faultOfUnread, proofsOf, type ReadEntry, unreadText } from './unread.ts'
+
+/** The secret of the check numbers (`return-secret.ts`). */
+export const RETURN_SECRET_FILE = 'return-secret.json'
+
+/** One line of `credentials.csv` or `register.csv`. */
+export interface Holder extends Person {
+  readonly line: number
+  readonly credential: string
+  /** The cells of all columns by their headings, for filling in the letters to voters. */
+  readonly columns: Readonly<Record<string, string>>
+}
+
+/** A voter with a private credential. */
+export type PrivateCredential = Pick<Holder, 'name' | 'credential'> & Partial<Pick<Holder, 'columns'>>
+
+type CredentialsRefusal = Refusal<'credentials-invalid'>
+
+/**
+ * Reads a table of names and their private or public credentials. An error gives the line number but never
+ * quotes the line, because it may contain a private credential.
+ */
+export function readHolders(bytes: Uint8Array): Result<readonly Holder[], CredentialsRefusal> {
+  const list = readList(bytes)
+  if (!list.ok) return refuse('credentials-invalid', list.error.detail)
+  const { rows, heading, nameAt, credentialAt } = layoutIn(list.value.sheets)
+  const at = (kind: 'id' | 'email'): number =>
+    heading.findIndex((cell, i) => i !== nameAt && i !== credentialAt && kindOf(cell) === kind)
+  const [id, email] = [at('id'), at('email')]
+  const holders: Holder[] = []
+  const read: ReadEntry[] = []
+  const width = Math.max(heading.length, credentialAt + 1)
+  // Seals and fingerprints cover name, number and address, so every release must read these alike.
+  for (const { number, cells: shown, earlier: cells = shown } of rows) {
+    if (cells.slice(width).some(hasCredential)) return refuse('credentials-invalid', unreadText(number))
+    const credential = cells[credentialAt] ?? ''
+    const text = cells.join()
+    // `faultOfUnread` reports a row as missed if the row seems to have a public credential that is not in
+    // `read`. A voter number can look like a public credential. So if the row has a private credential, add
+    // such a look-alike from any of its cells to `read`.
+    const [visible = ''] = credentialsOf(isCredential(credential) ? text : credential)
+    read.push({ credential: visible, proof: proofsOf(text)[0] })
+    const name = cleanName(cells[nameAt] ?? '')
+    const fault = faultOfName(name)
+    if (fault !== undefined) return refuse('credentials-invalid', `line ${number}: ${fault}`)
+    holders.push({
+      line: number,
+      name,
+      credential,
+      ...(id >= 0 && cells[id] !== undefined && { id: cells[id] }),
+      ...(email >= 0 && cells[email] !== undefined && { email: cells[email] }),
+      // Compute the columns on demand. Storing them could exhaust memory if a file has a very wide heading
+      // and many short rows.
+      get columns() {
+        return Object.fromEntries(heading.map((column, i) => [column, shown[i] ?? '']))
+      },
+    })
+  }
+  // If a row has no credential, skip the check for missed rows. The caller reports that row with its line
+  // number.
+  const isWhole = holders.every(({ credential }) => hasCredential(credential))
+  const fault = isWhole ? faultOfUnread(bytes, read) : undefined
+  return fault === undefined ? ok(holders) : refuse('credentials-invalid', fault)
+}
+
+function hasCredential(cell: string): boolean {
+  return isCredential(cell) || credentialsOf(cell).length > 0
+}
+
+interface Layout {
+  /** The rows below the heading. */
+  readonly rows: readonly Row[]
+  readonly heading: readonly string[]
+  readonly nameAt: number
+  readonly credentialAt: number
+}
+
+/** Maximum number of rows that are searched for the heading. Rows above the heading are titles. */
+const HEADING_ROWS_MAX = 10
+
+/**
+ * Finds the columns by their headings, because people insert and move columns. Without a heading, uses the
+ * first two columns.
+ */
+function layoutIn(sheets: readonly Sheet[]): Layout {
+  for (const { rows } of sheets)
+    for (const [i, { cells: heading }] of rows.slice(0, HEADING_ROWS_MAX).entries()) {
+      // Stop at the first row that contains a credential. That row describes a voter, even if the voter's
+      // name is "credential", and the heading cannot come after it.
+      if (heading.some(hasCredential)) break
+      const credentialAt = heading.findIndex((cell) => headingKey(cell) === 'credential')
+      if (credentialAt === -1) continue
+      const named = heading.findIndex((cell) => kindOf(cell) === 'name')
+      const nameAt = named === -1 ? heading.findIndex((_, k) => k !== credentialAt) : named
+      if (nameAt !== -1) return { rows: rows.slice(i + 1), heading, nameAt, credentialAt }
+    }
+  return { rows: sheets[0]?.rows ?? [], heading: [], nameAt: 0, credentialAt: 1 }
+}
+
+/** Reads private credentials, and refuses a file in which a credential occurs twice. */
+export function readCredentials(bytes: Uint8Array): Result<readonly Holder[], CredentialsRefusal> {
+  const holders = readHolders(bytes)
+  if (!holders.ok) return holders
+  const lineOf = new Map<string, number>()
+  for (const { credential, line } of holders.value) {
+    if (!isCredential(credential))
+      return refuse('credentials-invalid', `line ${line}: there is no valid credential`)
+    const earlier = lineOf.get(credential)
+    if (earlier !== undefined)
+      return refuse('credentials-invalid', `line ${line}: its credential is already on line ${earlier}`)
+    lineOf.set(credential, line)
+  }
+  return holders.value.length === 0 ? refuse('credentials-invalid', 'there is no credential in it') : holders
+}
+
+/** Returns the path of the private credentials file in a directory that `credentials generate` wrote. */
+export function credentialsIn(directory: string): Promise<string> {
+  return tableIn(directory, 'credentials')
+}
+
+/** Returns the path of the register in such a directory. */
+export function registerIn(directory: string): Promise<string> {
+  return tableIn(directory, 'register')
+}
+
+async function tableIn(directory: string, name: string): Promise<string> {
+  const workbook = join(directory, `${name}.xlsx`)
+  return (await exists(workbook)) ? workbook : join(directory, `${name}.csv`)
+}
+
+/** Returns the private codes of the voters and the spares in a directory. */
+export async function allCodesIn(directory: string): Promise<readonly string[]> {
+  const spares = join(directory, SPARE_CODES_FILE)
+  const paths = [await credentialsIn(directory), ...((await exists(spares)) ? [spares] : [])]
+  const lists = await Promise.all(
+    paths.map((path) => readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials)),
+  )
+  return lists.flat().map(({ credential }) => credential)
+}

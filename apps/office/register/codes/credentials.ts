@@ -1,0 +1,400 @@
+/**
+ * Makes the voters' private credentials and the public roll. The private files have mode 0600, and are in a
+ * directory with mode 0700:
+ * - `credentials.csv` lists each voter's name, credential and weight. With `--page`, it also has a link that
+ *   opens the voters' page with that credential.
+ * - `spare-codes.csv` has the spare codes, if there are any.
+ * - `return-secret.json` has the secret of the check numbers, if the election has return codes.
+ * - `mapping.json` says how the list of voters was read.
+ * - `voters/` has one file per voter, which contains only the credential.
+ * - `register.csv` says which voter has which public credential. Nobody can vote with this file. Registrars
+ *   need it to strike off voters who vote on paper.
+ *
+ * `roll.json` is public. It is sorted, so its order does not reveal which credential belongs to which voter.
+ */
+
+import { join } from 'node:path'
+import { letterLink } from '../../../../client/index.ts'
+import { present, toHex } from '../../../../core/base/index.ts'
+import {
+  compareCredentials,
+  isUuid,
+  publicCredentialsJson,
+  type RollEntry,
+  rollDigest,
+} from '../../../../core/election/index.ts'
+import { isSeriesId } from '../../../../core/ledger/index.ts'
+import { collectGarbageFor } from '../../../../node/garbage.ts'
+import { usageError } from '../../error.ts'
+import { fileName, makePrivateDirectory, writeNewFile } from '../../files.ts'
+import { LETTERS_MAX } from '../../limits.ts'
+import { warn } from '../../message.ts'
+import type { SigningKey } from '../../offices.ts'
+import { kindOf } from '../../reading/tables/headings.ts'
+import { saveMapping } from '../../reading/tables/mapping-file.ts'
+import { MAPPING_FILE, type VoterMapping } from '../../reading/voters/mapping.ts'
+import { ownVotes, scaleOf } from '../../reading/voters/scale.ts'
+import type { Voter, VoterList } from '../../reading/voters/voter-list.ts'
+import type { VoterFileOptions } from '../../reading/voters/voters-in.ts'
+import { type Reporter, slowProgress } from '../../reporter.ts'
+import { writeTable } from '../../spreadsheet.ts'
+import type { TableFormat } from '../../table-format.ts'
+import { issueHere, issueOnThreads, type NewCredentials, POINT_BYTES, pointsFor } from './issue.ts'
+import { writeReturnSecret } from './return-secret.ts'
+import { warnOfWeights } from './roll.ts'
+import { rollText } from './roll-forms.ts'
+import { SEAL_COLUMN, sealCell, sealedLine } from './seal.ts'
+import { isPerson, newSpares, SPARE_CODES_FILE } from './spares/lines.ts'
+import { readPages } from './voters-page.ts'
+import type { WeightReport } from './weight-report.ts'
+
+export interface CredentialsOptions extends VoterFileOptions {
+  /** The path of the list of voters. */
+  readonly voters: string
+  readonly election: string
+  /** The id of the reserve exchange, which gets a roll made from the same private credentials. */
+  readonly reserve?: string
+  /** The directory into which the files are written. */
+  readonly out: string
+  /** The file format of the tables that contain voters' names. */
+  readonly format?: TableFormat
+  /** The addresses of the voters' page. The voting links in the credentials file use the first address. */
+  readonly page?: readonly string[]
+  /** Whether to write only the tables, and no separate file for each voter in `voters/`. */
+  readonly listOnly?: boolean
+  /** The number of spare codes to make. */
+  readonly spares?: number
+  /** Whether the election has return codes. Its codes then go out only in printed letters. */
+  readonly returnCodes?: boolean
+  /** The printer's key, with which the secret of the return codes is encrypted. Without it, that file is plain. */
+  readonly encryptsWith?: SigningKey | undefined
+}
+
+/** Returns the link that opens the voters' page with this private credential. */
+type LinkOf = (credential: string) => string
+
+/** The voters on a list, and the headings of the list's extra columns. */
+export interface VoterTable extends Partial<Pick<VoterList, 'address' | 'paperColumns'>> {
+  readonly mapping?: VoterMapping
+  readonly voters: readonly Voter[]
+  readonly isWeighted: boolean
+  /** The headings of the columns with voter numbers and e-mail addresses. */
+  readonly headings: { readonly id?: string; readonly email?: string }
+  readonly otherColumns: readonly string[]
+}
+
+/** A voter and the credential made for that voter. */
+export interface IssuedCredential extends Voter {
+  readonly credential: string
+  readonly entry: RollEntry
+}
+
+/** Paths of the private files. */
+export interface IssuedFiles {
+  /** The list of all private credentials. */
+  readonly credentials: string
+  /** The list of voters and their public credentials. */
+  readonly register: string
+  /** The register of the reserve exchange, where the same voters have different tickets. */
+  readonly reserveRegister?: string
+  /** The directory with one file per voter. Undefined if `listOnly` is set or there are too many voters. */
+  readonly letters?: string
+}
+
+/** The number of entries between two progress messages. */
+export const PROGRESS_EVERY = 5000
+
+/** Writes the voters' credentials and the roll. */
+export async function generateCredentials(
+  table: VoterTable,
+  options: CredentialsOptions,
+  reporter: Reporter,
+): Promise<{
+  readonly voters: number
+  readonly totalWeight: bigint
+  readonly isWeighted: boolean
+  readonly roll: string
+  readonly reserveRoll?: string
+  readonly files: IssuedFiles
+  readonly weights: WeightReport
+}> {
+  const { election: uuid, reserve, out } = options
+  for (const one of [uuid, reserve]) if (one !== undefined) requireUuid(one)
+  const linkOf = linksFor(options)
+  const { voters, isWeighted } = table
+  if (reserve !== undefined && options.spares)
+    throw usageError('exchanges have no spare codes; leave out --spares')
+  const lines = [...voters, ...sparesFor(voters, options.spares, reporter)]
+  const made = await issueWithProgress(uuid, lines, reporter)
+  const inReserve = reserve === undefined ? undefined : pointsFor(reserve, made.credentials)
+  const { roll, ...files } = await writeCodeSet(out, { ...table, voters: lines }, made, {
+    ...options,
+    linkOf,
+    inReserve,
+  })
+  const reserveRoll =
+    inReserve &&
+    (await writeRoll(join(out, 'reserve'), entriesOf(voters, inReserve), isWeighted, scaleOf(voters)))
+  const totalWeight = voters.reduce((sum, { weight }) => sum + weight, 0n)
+  return {
+    voters: voters.length,
+    totalWeight,
+    isWeighted,
+    roll,
+    files,
+    ...(reserveRoll !== undefined && { reserveRoll }),
+    weights: warnOfWeights(voters, reporter),
+  }
+}
+
+/** Makes the lines of the spares, and warns if some voters' codes cannot be replaced. */
+export function sparesFor(
+  voters: readonly Voter[],
+  wanted: number | undefined,
+  reporter: Reporter,
+): readonly Voter[] {
+  if (!voters.every(isPerson)) throw usageError('the list of voters has lines of spare codes; delete them')
+  const spares = newSpares(voters, wanted)
+  const weights = new Set(spares.map(({ weight }) => weight))
+  const count = spares.length === 0 ? 0 : voters.filter(({ weight }) => !weights.has(weight)).length
+  if (count > 0) warn(reporter, (t) => t.spares.uncovered({ count }))
+  return spares
+}
+
+/** Writes the private files and the roll. The lines of the spares follow the voters in the table. */
+export async function writeCodeSet(
+  directory: string,
+  table: VoterTable,
+  made: NewCredentials,
+  options: Parameters<typeof writeIssued>[3] &
+    Pick<CredentialsOptions, 'election' | 'returnCodes' | 'encryptsWith'>,
+): Promise<IssuedFiles & { readonly roll: string }> {
+  const { election, returnCodes, encryptsWith } = options
+  // A voter who gets only a link or a file would have no check numbers to compare.
+  const forLetters = returnCodes && { listOnly: true, linkOf: undefined }
+  const files = await writeIssued(directory, table, made, { ...options, ...forLetters })
+  if (returnCodes && !isSeriesId(election)) await writeReturnSecret(directory, election, encryptsWith)
+  const entries = entriesOf(table.voters, made)
+  const first = table.voters.filter(isPerson).length
+  const spares = new Set(entries.slice(first))
+  if (spares.size === 0)
+    return { ...files, roll: await writeRoll(directory, entries, table.isWeighted, scaleOf(table.voters)) }
+  const rows = table.voters.slice(first).map(({ name }, i) => [name, made.credentials[first + i]!])
+  await writeTable(join(directory, SPARE_CODES_FILE), ['name', 'credential'], rows, 0o600)
+  const sorted = entries.toSorted((a, b) => compareCredentials(a.credential, b.credential))
+  const places = sorted.flatMap((entry, place) => (spares.has(entry) ? [place] : []))
+  return {
+    ...files,
+    roll: await writeRoll(directory, entries, table.isWeighted, scaleOf(table.voters), places),
+  }
+}
+
+/**
+ * Validates the address of the voters' page, and returns a function that makes voting links. Returns
+ * undefined if no page is given.
+ */
+export function linksFor({ page, election }: CredentialsOptions): LinkOf | undefined {
+  if (page === undefined) return undefined
+  const { link } = readPages(page)
+  return (credential) => letterLink(link, election, credential)
+}
+
+/**
+ * Returns the parts of a list that are needed to write the credential files. Drops the raw cells, which use a
+ * lot of memory.
+ */
+export function tableOf({
+  voters,
+  isWeighted,
+  otherColumns,
+  address,
+  paperColumns,
+  layout,
+}: VoterList): VoterTable {
+  // A register travels alone, and every release finds these columns by the first heading of their kind. So
+  // write such a heading, if need be above an empty column that shields another one from being mistaken.
+  const headingOf = (kind: 'id' | 'email'): string | undefined => {
+    const column = layout.columns[kind]
+    if (column === undefined) return otherColumns.some((one) => kindOf(one) === kind) ? kind : undefined
+    return kindOf(layout.headings[column]!) === kind ? layout.headings[column] : kind
+  }
+  const headings = present({ id: headingOf('id'), email: headingOf('email') })
+  return { voters, isWeighted, headings, otherColumns, address, paperColumns, mapping: layout.mapping }
+}
+
+/** Makes a credential for each voter, and shows the progress. */
+export async function issueWithProgress(
+  uuid: string,
+  { length: count }: readonly Voter[],
+  reporter: Reporter,
+): Promise<NewCredentials> {
+  // Free the list's cells before the threads need their own memory.
+  await collectGarbageFor(count)
+  const tell = slowProgress(reporter)
+  return issueOnThreads(
+    { uuid, count },
+    (done) => tell(() => `credentials: ${done} of ${count}`),
+    reporter.signal(),
+  )
+}
+
+/** Makes a credential for each voter. */
+export function issueCredentials(uuid: string, voters: readonly Voter[]): readonly IssuedCredential[] {
+  const made = issueHere({ uuid, count: voters.length })
+  return entriesOf(voters, made).map((entry, i) => ({
+    ...voters[i]!,
+    credential: made.credentials[i]!,
+    entry,
+  }))
+}
+
+/** Returns the entries of the roll for new credentials, in the order of the voters. */
+export function entriesOf(voters: readonly Voter[], { points }: NewCredentials): readonly RollEntry[] {
+  return voters.map(({ weight }, i) => ({ credential: pointAt(points, i), weight }))
+}
+
+/** Returns one of the points that lie side by side in `points`. */
+export function pointAt(points: Uint8Array, i: number): Uint8Array {
+  return points.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES)
+}
+
+/** Throws a usage error unless the text has the format of an election's uuid. */
+export function requireUuid(uuid: string): void {
+  if (!isUuid(uuid)) throw usageError(`"${uuid}" is not an election's uuid (14 or more base58 characters)`)
+}
+
+/** Writes the public roll into a directory, and returns the path of the file. */
+export async function writeRoll(
+  directory: string,
+  entries: readonly RollEntry[],
+  isWeighted: boolean,
+  weightScale = 1n,
+  spares: readonly number[] = [],
+): Promise<string> {
+  await makePrivateDirectory(directory)
+  const roll = join(directory, 'roll.json')
+  await writeNewFile(roll, rollText(publicCredentialsJson(entries, isWeighted), spares, weightScale), 0o644)
+  return roll
+}
+
+/**
+ * Writes the private credentials and the register into a directory, in files that only their owner can read.
+ * Extra columns from the list of voters are appended to the credentials file.
+ */
+export async function writeIssued(
+  directory: string,
+  { voters, isWeighted, headings, otherColumns, mapping, address = {} }: VoterTable,
+  { credentials, points }: NewCredentials,
+  {
+    format = 'csv',
+    linkOf,
+    listOnly = false,
+    inReserve,
+    election,
+    reserve,
+  }: Pick<CredentialsOptions, 'format' | 'listOnly'> & {
+    /** The uuid of the election or exchange. If omitted, the register gets no seal (see `seal.ts`). */
+    readonly election?: string
+    readonly reserve?: string | undefined
+    readonly linkOf?: LinkOf | undefined
+    readonly inReserve?: NewCredentials | undefined
+  } = {},
+): Promise<IssuedFiles> {
+  await makePrivateDirectory(directory)
+  const kinds = (['id', 'email'] as const).filter((kind) => headings[kind] !== undefined)
+  const personalHeadings = kinds.map((kind) => headings[kind]!)
+  const personal = (voter: Voter): readonly string[] => kinds.map((kind) => voter[kind] ?? '')
+  const write = async (
+    name: string,
+    lines: readonly Voter[],
+    heading: readonly string[],
+    rowOf: (voter: Voter, i: number) => readonly string[],
+  ): Promise<string> => {
+    const path = join(directory, `${name}.${format}`)
+    await writeTable(path, heading, mapLazily(lines, rowOf), 0o600)
+    return path
+  }
+  const weight = isWeighted ? ['weight'] : []
+  const own = ['name', 'credential', ...weight, ...(linkOf ? ['voting link'] : []), ...personalHeadings]
+  const credentialsFile = await write(
+    'credentials',
+    voters.filter(isPerson),
+    // Letters find columns by their headings, so a copied column must not hide one of ours.
+    [...own, ...otherColumns.map((one) => (own.includes(one.toLowerCase()) ? `${one} 2` : one))],
+    (voter, i) => [
+      voter.name,
+      credentials[i]!,
+      ...(isWeighted ? [voter.typedWeight ?? ownVotes(voter)] : []),
+      ...(linkOf ? [linkOf(credentials[i]!)] : []),
+      ...personal(voter),
+      ...(voter.others ?? []),
+    ],
+  )
+  const writeRegister = (name: string, keys: Uint8Array, uuid?: string): Promise<string> => {
+    const seal =
+      uuid === undefined
+        ? []
+        : [sealOf(uuid, { voters, headings, isWeighted }, { credentials, points: keys })]
+    return write(
+      name,
+      voters,
+      ['name', 'credential', ...personalHeadings, ...seal.map(() => SEAL_COLUMN)],
+      (voter, i) => [
+        voter.name,
+        toHex(pointAt(keys, i)),
+        ...personal(voter),
+        ...seal.map((cell) => (i === 0 ? cell : '')),
+      ],
+    )
+  }
+  const files = {
+    credentials: credentialsFile,
+    register: await writeRegister('register', points, election),
+    ...(inReserve && { reserveRegister: await writeRegister('reserve-register', inReserve.points, reserve) }),
+  }
+  if (mapping !== undefined)
+    await saveMapping(join(directory, MAPPING_FILE), { ...mapping, addressHeadings: address })
+  if (listOnly || voters.length > LETTERS_MAX) return files
+  return {
+    ...files,
+    letters: await writeSingleFiles(join(directory, 'voters'), voters.filter(isPerson), credentials),
+  }
+}
+
+/** Writes one file per voter into the directory `letters`, and returns the directory's path. */
+async function writeSingleFiles(
+  letters: string,
+  voters: readonly Voter[],
+  credentials: readonly string[],
+): Promise<string> {
+  await makePrivateDirectory(letters)
+  const digits = String(voters.length).length
+  for (const [i, { name }] of voters.entries()) {
+    const number = String(i + 1).padStart(digits, '0')
+    await writeNewFile(join(letters, `${number}-${fileName(name)}.txt`), `${credentials[i]}\n`, 0o600)
+  }
+  return letters
+}
+
+/**
+ * Computes the seal of a register (see `seal.ts`). The seal covers the voter numbers or e-mail addresses only
+ * if `kindOf` recognises their column's heading. Otherwise, the code that later checks the seal could not
+ * find that column.
+ */
+function sealOf(
+  uuid: string,
+  { voters, headings, isWeighted }: Pick<VoterTable, 'voters' | 'headings' | 'isWeighted'>,
+  { credentials, points }: NewCredentials,
+): string {
+  const [hasId, hasEmail] = (['id', 'email'] as const).map((kind) => kindOf(headings[kind] ?? '') === kind)
+  const lines = voters.map(({ name, id = '', email = '' }, i) =>
+    sealedLine({ name, id: hasId ? id : '', email: hasEmail ? email : '' }, pointAt(points, i)),
+  )
+  const roll = rollDigest(entriesOf(voters, { credentials, points }))
+  return sealCell({ uuid, isWeighted, roll, lines }, credentials)
+}
+
+/** Maps one element at a time, so that the results are never all in memory. */
+function* mapLazily<From, To>(list: readonly From[], map: (one: From, i: number) => To): Generator<To> {
+  for (const [i, one] of list.entries()) yield map(one, i)
+}

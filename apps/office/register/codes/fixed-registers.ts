@@ -1,0 +1,126 @@
+/**
+ * Remembers which register a registrar used when signing a roll on the command line, so that the same
+ * register is used later to strike off paper voters. Otherwise, someone could supply a different register
+ * that pairs a paper voter's name with another voter's credential.
+ *
+ * This information is saved in the file `KEY.registers`, where KEY is the path of the registrar's key. Each
+ * line has an election's uuid, the roll's hash and a register's fingerprint. The fingerprint is an HMAC made
+ * with the registrar's key, so the file reveals nothing about voters.
+ */
+import { createHmac } from 'node:crypto'
+import { access, constants, stat } from 'node:fs/promises'
+import { dirname } from 'node:path'
+import { toHex } from '../../../../core/base/index.ts'
+import { type Exchange, isReserveOf } from '../../../../core/election/internal.ts'
+import {
+  type ElectionRecord,
+  hasResult,
+  isUpcoming,
+  isVoid,
+  type WithStatus,
+} from '../../../../core/ledger/index.ts'
+import { exists } from '../../../../node/home/home.ts'
+import { OfficeError } from '../../error.ts'
+import { readText, replaceFile } from '../../files.ts'
+import { ROLL_BYTES_MAX } from '../../limits.ts'
+import { warn } from '../../message.ts'
+import type { SigningKey } from '../../offices.ts'
+import { personKey } from '../../reading/voters/directory.ts'
+import type { Reporter } from '../../reporter.ts'
+import type { Registered } from './register.ts'
+
+/**
+ * Whether a register's fingerprint can still be saved. It can be saved until the election opens, even if a
+ * voter has already been struck off. If the first strike-off were the deadline, one registrar could strike
+ * off a voter early and so prevent all the other registrars from saving their fingerprints.
+ */
+export function mayFixRegister(record: ElectionRecord): boolean {
+  return isUpcoming(record)
+}
+
+/**
+ * Whether the file `KEY.registers` can be written in the folder of a registrar's key. Keys are often on
+ * read-only media. A folder without write permission counts as read-only even for root.
+ */
+export function canNote(key: string): Promise<boolean> {
+  return Promise.all([stat(dirname(key)), access(dirname(key), constants.W_OK)]).then(
+    ([{ mode }]) => (mode & 0o222) !== 0,
+    () => false,
+  )
+}
+
+/**
+ * Returns a register's fingerprint. The fingerprint stays the same if a spreadsheet program sorts the
+ * register or saves it in another format.
+ */
+export function fingerprintOf(register: readonly Registered[], { privateKey }: SigningKey): string {
+  const lines = register.map((person) => `${toHex(person.credentialOf())}\n${personKey(person)}\n`)
+  const hmac = createHmac('sha256', privateKey).update('psephos/register-fingerprint\n')
+  for (const line of lines.sort()) hmac.update(line)
+  return hmac.digest('hex')
+}
+
+async function notesOf(key: string): Promise<readonly string[]> {
+  const path = `${key}.registers`
+  return (await exists(path)) ? (await readText(path, ROLL_BYTES_MAX)).split('\n').filter(Boolean) : []
+}
+
+/**
+ * Saves the fingerprints of a roll's registers, or warns if they cannot be saved. Fails if different
+ * fingerprints are already saved for this roll. `key` is the path of the registrar's key.
+ */
+export async function fixRegisters(
+  key: string,
+  record: ElectionRecord,
+  rollHash: Uint8Array,
+  fingerprints: readonly string[],
+  reporter: Pick<Reporter, 'warn'>,
+): Promise<void> {
+  const roll = `${record.draft.uuid} ${toHex(rollHash)} `
+  const added = fingerprints.map((fingerprint) => `${roll}${fingerprint}`)
+  const notes = await notesOf(key)
+  const first = new Set(notes.filter((note) => note.startsWith(roll)))
+  if (added.every((note) => first.has(note))) return
+  if (first.size > 0)
+    throw new OfficeError(
+      'register-differs',
+      'you have already compared this roll with another register, and the first one stays. Give that one. ' +
+        'A later register could give one voter the credential of another, so ask its maker why it differs',
+    )
+  const isLate = !mayFixRegister(record)
+  if (isLate || !(await canNote(key)))
+    warn(reporter, (t) => t.registerNotNoted({ isLate, file: `${key}.registers` }))
+  else await replaceFile(`${key}.registers`, `${[...notes, ...added].join('\n')}\n`, 0o600)
+}
+
+/**
+ * Returns one exchange for each group of voters: the first exchange, or the reserve exchange if the first was
+ * abandoned. Unused exchanges are left out, because their registers could list the same voters with different
+ * tickets.
+ */
+export function heldExchanges<T extends WithStatus>(
+  exchanges: readonly (Exchange & { readonly read: { readonly record: T } })[],
+): readonly T[] {
+  const live = exchanges.filter(({ read }) => !isVoid(read.record))
+  return live.filter((one) => !live.some((first) => isReserveOf(one, first))).map(({ read }) => read.record)
+}
+
+/** Returns the register fingerprints that were saved for these elections' accepted rolls. */
+export async function fixedRegisters(
+  key: string,
+  records: readonly ElectionRecord[],
+): Promise<ReadonlySet<string>> {
+  const rolls = records.flatMap(({ draft, roll }) => (roll ? [`${draft.uuid} ${toHex(roll.hash)} `] : []))
+  const notes = (await notesOf(key)).filter((note) => rolls.some((roll) => note.startsWith(roll)))
+  return new Set(notes.map((note) => note.split(' ')[2] ?? ''))
+}
+
+/**
+ * Whether the `held` exchanges have enough ballots to produce a roll of `voters` voters. Each ballot in an
+ * exchange hands in one new credential. With too few ballots, the roll cannot have come from the exchanges,
+ * even if the registrars have signed it.
+ */
+export function canBeExchanged(held: readonly ElectionRecord[], voters: number): boolean {
+  const ballots = held.reduce((sum, one) => sum + (hasResult(one) ? one.voted : 0), 0)
+  return held.length > 0 && voters <= ballots
+}

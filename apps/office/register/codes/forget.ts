@@ -1,0 +1,180 @@
+/**
+ * Deletes the private files in a directory once the voters' letters have been mailed. The private files are
+ * the letters themselves and the files that `credentials.ts` and `matches.ts` write. The public roll and all
+ * other files are kept.
+ */
+
+import { open, readdir, rm, rmdir } from 'node:fs/promises'
+import { basename, join } from 'node:path'
+import { isUuid } from '../../../../core/election/index.ts'
+import { exists } from '../../../../node/home/home.ts'
+import { OfficeError } from '../../error.ts'
+import { unreadable } from '../../files.ts'
+import { MAPPING_FILE } from '../../reading/voters/mapping.ts'
+import { RETURN_SECRET_FILE } from './credentials-file.ts'
+import { MATCHES_FILES } from './matches.ts'
+import { ADDED_FILE, SPARE_CODES_FILE } from './spares/lines.ts'
+
+const CREDENTIALS: readonly string[] = [
+  'credentials.csv',
+  'credentials.xlsx',
+  SPARE_CODES_FILE,
+  RETURN_SECRET_FILE,
+]
+const REGISTERS: readonly string[] = [
+  'register.csv',
+  'register.xlsx',
+  'reserve-register.csv',
+  'reserve-register.xlsx',
+  'register-for-mails.csv',
+  'registers.zip',
+  ADDED_FILE,
+]
+/** The registers, and the file that is deleted with them. */
+const REGISTER_FILES: readonly string[] = [...REGISTERS, MAPPING_FILE]
+const LOST_REGISTER =
+  '  Voters who vote on paper cannot be struck off, ' +
+  'because nobody knows which entry of the roll is theirs (--keep-register keeps register.csv).\n'
+const LOSS = `What is lost for good:
+  No letter can be printed again: a voter whose letter does not arrive cannot vote.
+${LOST_REGISTER}What is not deleted: roll.json, which is public; copies in other places, such as backups, a \
+printer's memory, or letters that were written
+to another directory; and traces of deleted files that the disk may keep.`
+
+/**
+ * Finds the files in a directory that contain voting codes, including letters. If the subdirectory `voters/`
+ * contains only such files, the result lists `voters/` itself instead of its files.
+ */
+export async function codesIn(directory: string): Promise<readonly string[]> {
+  if (!(await exists(directory))) return []
+  const { lists, single } = await privateFilesOf(directory, true)
+  const voters = join(directory, 'voters')
+  const hasOthers = (await readdir(voters).catch(() => [])).length > single.length
+  const codes = lists.filter((path) => !MATCHES_FILES.includes(basename(path)))
+  return [...(hasOthers || single.length === 0 ? single : [voters]), ...codes]
+}
+
+/** Finds the files that say which voter has which credential. */
+export function registersIn(directory: string): Promise<readonly string[]> {
+  return existingIn(directory, REGISTERS)
+}
+
+/** Finds the registers and their mapping. */
+export function registerFilesIn(directory: string): Promise<readonly string[]> {
+  return existingIn(directory, REGISTER_FILES)
+}
+
+async function existingIn(directory: string, names: readonly string[]): Promise<readonly string[]> {
+  const paths = names.map((name) => join(directory, name))
+  const found = await Promise.all(paths.map(exists))
+  return paths.filter((_, i) => found[i])
+}
+
+/** The private files of a directory, and a text that says what is lost with them. */
+interface Forgetting {
+  readonly places: readonly string[]
+  readonly files: readonly string[]
+  readonly text: string
+}
+
+/** Finds the files to delete. Call `requireKeysSent` first. */
+export async function planForgetting(directory: string, keepRegister = false): Promise<Forgetting> {
+  const places = await placesIn(directory)
+  const found = await Promise.all(places.map((place) => privateFilesOf(place, keepRegister)))
+  // Delete the per-voter files first and the lists last. If the deletion is interrupted, the next run finds
+  // the remaining files.
+  const files = [...found.flatMap(({ single }) => single), ...found.flatMap(({ lists }) => lists)]
+  if (files.length === 0)
+    throw new OfficeError('nothing-to-forget', `there are no private credentials in ${directory}`)
+  const names = found.flatMap(({ lists, single }, i) => [
+    ...lists.map((path) => `  ${path}`),
+    ...(single.length > 0 ? [`  ${join(places[i]!, 'voters')}/  ${single.length} files, one per voter`] : []),
+  ])
+  if (files.some((path) => basename(path) === SPARE_CODES_FILE))
+    names.push(
+      'PRINT THE SPARE LETTERS FIRST (credentials letters --spares). Giving them out needs the register.',
+    )
+  const loss = keepRegister ? LOSS.replace(LOST_REGISTER, '') : LOSS
+  return { places, files, text: `These files will be deleted:\n${names.join('\n')}\n\n${loss}` }
+}
+
+export async function forgetCredentials({ places, files }: Forgetting): Promise<void> {
+  await deletePrivate(files)
+  // `voters/` stays if it contains other files.
+  for (const place of places) await rmdir(join(place, 'voters')).catch(() => {})
+}
+
+/** Returns `directory` and its subdirectories for exchanges or ballot papers. */
+export async function placesIn(directory: string): Promise<readonly string[]> {
+  const entries = await readdir(directory, { withFileTypes: true }).catch((error: unknown) => {
+    throw unreadable(directory, error)
+  })
+  const exchanges = entries.filter((entry) => entry.isDirectory() && isUuid(entry.name))
+  return [directory, ...exchanges.map(({ name }) => join(directory, name))]
+}
+
+/** Deletes private files and directories, in the order of `paths`. */
+export async function deletePrivate(paths: readonly string[]): Promise<void> {
+  for (const path of paths)
+    await rm(path, { recursive: true, force: true }).catch((error: unknown) => {
+      throw new OfficeError(
+        'file-unwritable',
+        `${path} could not be deleted. The files that are left are private: delete them yourself`,
+        error,
+      )
+    })
+}
+
+/**
+ * Finds the private files in a directory. `lists` has the CSV files, workbooks and letters, with
+ * `credentials.csv` or `credentials.xlsx` last. `single` has the per-voter files in `voters/`.
+ */
+async function privateFilesOf(
+  directory: string,
+  keepRegister: boolean,
+): Promise<{ readonly lists: readonly string[]; readonly single: readonly string[] }> {
+  const entries = await readdir(directory, { withFileTypes: true }).catch((error: unknown) => {
+    throw unreadable(directory, error)
+  })
+  const lists: string[] = []
+  for (const entry of entries) {
+    const path = join(directory, entry.name)
+    if (!entry.isFile()) continue
+    const isList = [...CREDENTIALS, ...MATCHES_FILES, ...(keepRegister ? [] : REGISTER_FILES)].includes(
+      entry.name,
+    )
+    if (isList || (entry.name.endsWith('.html') && (await isLetters(path)))) lists.push(path)
+  }
+  const voters = join(directory, 'voters')
+  const hasVoters = entries.some((entry) => entry.name === 'voters' && entry.isDirectory())
+  const single = hasVoters ? await readdir(voters, { withFileTypes: true }) : []
+  const isLast = (path: string): number => Number(CREDENTIALS.includes(basename(path)))
+  return {
+    lists: lists.sort((a, b) => isLast(a) - isLast(b)),
+    single: single
+      .filter((entry) => entry.isFile() && /^\d+-.*\.txt$/.test(entry.name))
+      .map((entry) => join(voters, entry.name)),
+  }
+}
+
+/** Whether an HTML file contains letters that psephos generated. */
+async function isLetters(path: string): Promise<boolean> {
+  const file = await open(path, 'r').catch((error: unknown) => {
+    throw unreadable(path, error)
+  })
+  try {
+    const { buffer, bytesRead } = await file.read(Buffer.alloc(LETTERS_HEAD_BYTES), 0, LETTERS_HEAD_BYTES, 0)
+    return buffer.toString('utf8', 0, bytesRead).includes(LETTERS_MARK)
+  } finally {
+    await file.close()
+  }
+}
+
+/**
+ * A marker that identifies a file as containing letters. It occurs within the first {@link
+ * LETTERS_HEAD_BYTES} bytes.
+ */
+export const LETTERS_MARK = '<body class="letters">'
+
+/** Maximum size of the HTML head, including its style sheet and the longest possible election name. */
+export const LETTERS_HEAD_BYTES = 16_384

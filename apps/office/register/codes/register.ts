@@ -1,0 +1,128 @@
+/**
+ * Reads registers. A *register* says which voter has which credential: each line has a name and a credential.
+ * Any of these files can serve as a register:
+ * - `register.csv` or `credentials.csv`, written by `credentials generate`
+ * - a file of the entries that voters made with `credentials enrol` and handed in
+ */
+
+import { join } from 'node:path'
+import { fromHex } from '../../../../core/base/index.ts'
+import {
+  credentialSecret,
+  isCredential,
+  publicCredential,
+  type SealedLine,
+} from '../../../../core/election/index.ts'
+import { readTextBytes } from '../../encodings/decode-text.ts'
+import { OfficeError, ofFile } from '../../error.ts'
+import { readBytesAs, readInput } from '../../files.ts'
+import { CREDENTIALS_BYTES_MAX } from '../../limits.ts'
+import type { Person } from '../../reading/voters/directory.ts'
+import { type PrivateCredential, readCredentials, readHolders } from './credentials-file.ts'
+import { type EnrolmentEntry, isProven, readEnrolments } from './enrolments-file.ts'
+import { cellFingerprint, openSeal, SEAL_COLUMN, type SealedFor, sealedLine } from './seal.ts'
+import { isPerson, SPARE_CODES_FILE, type Spare, spareIn } from './spares/lines.ts'
+
+/** A voter in a register. */
+export interface Registered extends Person {
+  /**
+   * Returns the public credential. If the file has the private credential, the public one is derived from it.
+   * Deriving is slow, so it is put off until this method is called.
+   */
+  credentialOf(): Uint8Array
+  /** Whether the file has the private credential. */
+  readonly isSecret?: boolean
+}
+
+export interface SpareLine extends Registered, Spare {}
+
+/** The parsed content of a register file. */
+export interface RegisterFile {
+  readonly people: readonly Registered[]
+  readonly spares: readonly SpareLine[]
+  /**
+   * Checks that every line was written by someone who holds that line's private credential. The evidence is
+   * either a seal (`seal.ts`) or the proofs in the voters' entries. Returns the election and roll that the
+   * file was made for, or undefined if there is no such evidence.
+   */
+  proven(): Partial<SealedFor> | undefined
+  /** Whether the file has a seal, valid or not. */
+  readonly hasSeal?: boolean
+  /** Returns the fingerprint that signatures under a roll name; undefined without a valid seal. */
+  fingerprint(rollHash: Uint8Array): Uint8Array | undefined
+}
+
+/** Returns all lines of a register: its people and its spares. */
+export function linesIn({ people, spares }: RegisterFile): readonly Registered[] {
+  return [...people, ...spares]
+}
+
+/** The size of a public credential in bytes. */
+export const CREDENTIAL_BYTES = 32
+
+/** Reads the voters in a register, in file order. `uuid` is empty if the election is not known. */
+export async function readRegister(uuid: string, file: string): Promise<readonly Registered[]> {
+  return (await readRegisterFile(uuid, file)).people
+}
+
+/** Like {@link readRegister}, but the result also has a method that checks who wrote the register. */
+export async function readRegisterFile(uuid: string, file: string): Promise<RegisterFile> {
+  const bytes = await readInput(file, CREDENTIALS_BYTES_MAX)
+  const invalid = (detail: string): OfficeError => new OfficeError('register-invalid', `${file}: ${detail}`)
+  const text = readTextBytes(bytes)
+  const isJson = text.ok && /^\s*[[{]/.test(text.value.text)
+  const entries = readEnrolments(bytes)
+  // Parse a file of voters' entries exactly as `credentials collect` does. A different parser could find a
+  // different name or credential in the same file.
+  const isEntry = ({ enrolment }: EnrolmentEntry): boolean =>
+    enrolment !== undefined && (uuid === '' || isProven(uuid, enrolment))
+  if (isJson || (entries.ok && isEntry(entries.value[0]!))) {
+    const all = ofFile(file, entries)
+    const people = all.map(({ place, enrolment }) => {
+      if (enrolment === undefined) throw invalid(`${place}: this is not a complete entry`)
+      return { name: enrolment.name, credentialOf: () => enrolment.credential }
+    })
+    const proven: RegisterFile['proven'] = () => (uuid !== '' && all.every(isEntry) ? { uuid } : undefined)
+    return { people, spares: [], proven, fingerprint: () => undefined }
+  }
+  const holders = readHolders(bytes)
+  if (!holders.ok) throw invalid(holders.error.detail)
+  const all = holders.value.map(({ line, credential, columns: _, ...person }): Registered => {
+    const known = fromHex(credential, CREDENTIAL_BYTES)
+    // Do not put the cell into the error, because it may be a private credential.
+    if (known === undefined && !isCredential(credential))
+      throw invalid(`line ${line}: there is no valid credential`)
+    if (known !== undefined) return { ...person, credentialOf: () => known }
+    let derived: Uint8Array | undefined
+    const credentialOf = (): Uint8Array => (derived ??= publicCredential(credentialSecret(uuid, credential)))
+    return { ...person, credentialOf, isSecret: true }
+  })
+  const seal = holders.value.find(({ columns }) => columns[SEAL_COLUMN])?.columns[SEAL_COLUMN]
+  const lines = (): readonly SealedLine[] => all.map((one) => sealedLine(one, one.credentialOf()))
+  const spares = all.filter((line) => !isPerson(line)).map((line) => ({ ...line, ...spareIn(line)! }))
+  let sealed: SealedFor | undefined
+  const proven = (): SealedFor | undefined =>
+    (sealed ??= seal === undefined ? undefined : openSeal(lines(), seal))
+  const fingerprint: RegisterFile['fingerprint'] = (hash) => proven() && cellFingerprint(lines(), seal!, hash)
+  return { people: all.filter(isPerson), spares, proven, fingerprint, hasSeal: seal !== undefined }
+}
+
+/** Fails if a register has a seal that does not fit its lines. */
+export async function requireUnbrokenSeal(uuid: string, file: string): Promise<void> {
+  const { hasSeal, proven } = await readRegisterFile(uuid, file)
+  if (hasSeal && proven() === undefined)
+    throw new OfficeError(
+      'register-differs',
+      `${file} was changed after it was sealed, so no voter was struck off. Give the register as ` +
+        'it was made. If you know why this one differs, add --despite-register',
+    )
+}
+
+/** Reads the spares of a directory of credentials, with their secret codes. */
+export async function readSpareCodes(
+  directory: string,
+): Promise<readonly (Partial<Spare> & PrivateCredential)[]> {
+  const path = join(directory, SPARE_CODES_FILE)
+  const lines = await readBytesAs(path, CREDENTIALS_BYTES_MAX, readCredentials)
+  return lines.map((line) => ({ ...line, ...spareIn(line) }))
+}

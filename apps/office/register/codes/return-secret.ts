@@ -1,0 +1,144 @@
+/**
+ * Stores the secret k, from which the check numbers of all letters follow
+ * (docs/specification/return-codes.md). It lies beside the roll of the codes that it was drawn with, is as
+ * private as they are, and is deleted with them.
+ *
+ * The file has k either as a decimal number, or encrypted with AES-256-GCM. The cipher's key is derived from the
+ * printer's signing key and not from its passphrase, so the file still opens after a change of passphrase. An
+ * encrypted file also has g^k, which becomes public with the return key. So only printing the letters and
+ * sending that key need the printer's key.
+ *
+ * Commands encrypt k only with `--key`, so that a clerk can make codes and letters on a machine without keys.
+ */
+import { join } from 'node:path'
+import { gcm } from '@noble/ciphers/aes.js'
+import * as z from 'zod'
+import { bigEndian, fromHex, jsonOf, ok, refuse, toBigEndian, toHex } from '../../../../core/base/index.ts'
+import {
+  deriveBytes,
+  GENERATOR,
+  multiplySecret,
+  ORDER,
+  pointToHex,
+  randomScalar,
+} from '../../../../core/crypto/index.ts'
+import { isKeyOf, type ReturnKey } from '../../../../core/election/return-codes/index.ts'
+import { exists } from '../../../../node/home/home.ts'
+import { systemRandom } from '../../../../node/random.ts'
+import { OfficeError } from '../../error.ts'
+import { readAs, readText, writeNewFile } from '../../files.ts'
+import { RETURN_SECRET_BYTES_MAX, ROLL_BYTES_MAX } from '../../limits.ts'
+import type { SigningKey } from '../../offices.ts'
+import { RETURN_SECRET_FILE } from './credentials-file.ts'
+import { placesIn } from './forget.ts'
+import { isRollOf } from './roll-forms.ts'
+
+/** The printer's public key, g^k, and the ciphertext of k, in hexadecimal. */
+interface Encrypted {
+  readonly registrar: string
+  readonly commitment: string
+  readonly ciphertext: string
+}
+
+export interface ReturnSecret {
+  readonly election: string
+  /** {@link secretOf} returns k in both cases. */
+  readonly stored: bigint | Encrypted
+  /** The path of its file, and of the roll that belongs to it. */
+  readonly file: string
+  readonly roll: string
+}
+
+const SECRET_BYTES = 32
+const TAG_BYTES = 16
+/** Each key of the cipher is derived from g^k, so it encrypts only one message. */
+const NONCE = new Uint8Array(12)
+const DAMAGED = 'it is damaged; restore it from a backup'
+
+const hex = (bytes: number): z.ZodString => z.string().regex(new RegExp(`^[0-9a-f]{${2 * bytes}}$`))
+
+const FILE = z.object({
+  election: z.string(),
+  secret: z.union([
+    z
+      .string()
+      .regex(/^[1-9]\d*$/)
+      .transform(BigInt)
+      .refine((secret) => secret < ORDER),
+    z.object({ registrar: hex(32), commitment: hex(32), ciphertext: hex(SECRET_BYTES + TAG_BYTES) }),
+  ]),
+})
+
+/** Draws the secret of an election, and writes it into the directory of its codes. With `key`, encrypts it. */
+export async function writeReturnSecret(
+  directory: string,
+  election: string,
+  key?: SigningKey,
+): Promise<void> {
+  const drawn = randomScalar(systemRandom)
+  const secret = key === undefined ? `${drawn}` : encrypted(drawn, election, key)
+  await writeNewFile(join(directory, RETURN_SECRET_FILE), `${JSON.stringify({ election, secret })}\n`, 0o600)
+}
+
+function encrypted(secret: bigint, election: string, key: SigningKey): Encrypted {
+  const commitment = pointToHex(multiplySecret(GENERATOR, secret))
+  const ciphertext = cipherOf(key, election, commitment).encrypt(toBigEndian(secret, SECRET_BYTES))
+  return { registrar: toHex(key.publicKey), commitment, ciphertext: toHex(ciphertext) }
+}
+
+function cipherOf({ privateKey }: SigningKey, election: string, commitment: string): ReturnType<typeof gcm> {
+  return gcm(deriveBytes(privateKey, `psephos/return-secret/1|${commitment}|${election}`, 32), NONCE)
+}
+
+/** Reads the secrets in a directory of codes: none, one, or one for each ballot paper. It needs no key. */
+export async function returnSecretsIn(directory: string): Promise<readonly ReturnSecret[]> {
+  const secrets: ReturnSecret[] = []
+  for (const place of await placesIn(directory)) {
+    const file = join(place, RETURN_SECRET_FILE)
+    if (!(await exists(file))) continue
+    const { election, secret } = await readAs(file, RETURN_SECRET_BYTES_MAX, (text) => {
+      const { data } = FILE.safeParse(jsonOf(text))
+      return data ? ok(data) : refuse('credentials-invalid', DAMAGED)
+    })
+    secrets.push({ election, stored: secret, file, roll: join(place, 'roll.json') })
+  }
+  return secrets
+}
+
+export function isEncrypted({ stored }: ReturnSecret): boolean {
+  return typeof stored !== 'bigint'
+}
+
+/** Fails with `return-secret-locked` if the secret is encrypted for another registrar. */
+export function requireOwner({ stored, file }: ReturnSecret, publicKey: Uint8Array): void {
+  if (typeof stored === 'bigint' || stored.registrar === toHex(publicKey)) return
+  throw new OfficeError(
+    'return-secret-locked',
+    `${file} opens only with the key of the registrar ${stored.registrar}, and not with that of a ` +
+      'successor. Use that key, or make new codes with your own',
+  )
+}
+
+/** Returns k. If it is encrypted, fails with `passphrase-missing` without a key. */
+export function secretOf(own: ReturnSecret, key?: SigningKey): bigint {
+  const { election, stored, file } = own
+  if (typeof stored === 'bigint') return stored
+  if (key === undefined)
+    throw new OfficeError('passphrase-missing', `${file} is encrypted; add the printer's key with --key FILE`)
+  requireOwner(own, key.publicKey)
+  try {
+    return bigEndian(cipherOf(key, election, stored.commitment).decrypt(fromHex(stored.ciphertext)!))
+  } catch (error) {
+    throw new OfficeError('credentials-invalid', `${file}: ${DAMAGED}`, error)
+  }
+}
+
+/** Whether a return key shares this secret, so that the trustees give the digits that were printed with it. */
+export function isSharedBy({ stored }: ReturnSecret, key: ReturnKey): boolean {
+  return typeof stored === 'bigint' ? isKeyOf(stored, key) : stored.commitment === toHex(key.coefficients[0]!)
+}
+
+/** Whether a secret was drawn with the codes of the roll that has this hash. */
+export async function belongsTo({ roll }: ReturnSecret, hash: Uint8Array): Promise<boolean> {
+  return isRollOf(await readText(roll, ROLL_BYTES_MAX), toHex(hash))
+}

@@ -1,0 +1,88 @@
+/** Reads and checks a roll file: the public credentials of an election. */
+
+import { equalBytes, present } from '../../../../core/base/index.ts'
+import { POINT_BYTES } from '../../../../core/crypto/index.ts'
+import {
+  type FlatRoll,
+  type HashedRoll,
+  hashedRoll,
+  parseRoll,
+  payloadHash,
+} from '../../../../core/election/index.ts'
+import { type ElectionRecord, MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
+import { OfficeError, ofFile } from '../../error.ts'
+import { readText } from '../../files.ts'
+import { ROLL_BYTES_MAX } from '../../limits.ts'
+import { warn } from '../../message.ts'
+import { scaleOf } from '../../reading/voters/scale.ts'
+import type { Reporter } from '../../reporter.ts'
+import { rollParts } from './roll-forms.ts'
+import { type WeightReport, weightReport, weightWarning } from './weight-report.ts'
+
+/** A roll file that was read and checked. */
+export interface RollFile extends HashedRoll {
+  /** The places of the spare codes among the entries, ascending. */
+  readonly spares?: readonly number[]
+  /** The weight of one vote in the list from which the roll was made, unless it is 1. */
+  readonly weightScale?: bigint
+  /** The fingerprint of the sealed register, if the draft names a maker and the register was checked. */
+  readonly fingerprint?: Uint8Array
+}
+
+/** Reads and checks a roll file. If an entry is invalid, the error says which one. */
+export async function readRoll(file: string): Promise<RollFile> {
+  const { json, spares, ...scale } = rollParts(await readText(file, ROLL_BYTES_MAX))
+  const hash = payloadHash(json)
+  const roll = ofFile(file, parseRoll(json))
+  const { voters, totalWeight } = roll
+  if (voters > MAX_VOTERS || totalWeight > MAX_TOTAL_WEIGHT)
+    throw new OfficeError(
+      'roll-invalid',
+      `${file}: ${voters} ${spares.length > 0 ? 'voters and spare codes' : 'voters'} ` +
+        `with ${totalWeight} votes altogether; ` +
+        `an election has at most ${MAX_VOTERS} voters and ${MAX_TOTAL_WEIGHT} votes`,
+    )
+  if (spares.some((place, i) => place >= voters || place <= (spares[i - 1] ?? -1)))
+    throw new OfficeError('roll-invalid', `${file}: its list of spare codes is damaged; get the file again`)
+  return { ...roll, ...scale, hash, ...(spares.length > 0 && { spares }) }
+}
+
+type ScaledRoll = FlatRoll & Pick<RollFile, 'weightScale'>
+
+/** Returns the part of a roll that belongs to people. */
+export function withoutSpares(roll: RollFile): ScaledRoll {
+  if (roll.spares === undefined) return roll
+  const spares = new Set(roll.spares)
+  const weights = roll.weights.filter((_, place) => !spares.has(place))
+  const credentials = new Uint8Array(weights.length * POINT_BYTES)
+  for (let place = 0, kept = 0; place < roll.voters; place++) {
+    const at = place * POINT_BYTES
+    if (!spares.has(place))
+      credentials.set(roll.credentials.subarray(at, at + POINT_BYTES), POINT_BYTES * kept++)
+  }
+  const totalWeight = BigInt(weights.reduce((sum, weight) => sum + weight, 0))
+  const scale = present({ weightScale: roll.weightScale })
+  return { ...scale, voters: weights.length, isWeighted: roll.isWeighted, totalWeight, credentials, weights }
+}
+
+/**
+ * Converts the roll to the form (with or without weights of 1) that the election has accepted. Returns the
+ * roll unchanged if the election has not accepted a roll with the same voters.
+ */
+export function asAccepted(roll: RollFile, { roll: accepted }: ElectionRecord): RollFile {
+  if (accepted === undefined || accepted.isWeighted === roll.isWeighted) return roll
+  if (roll.totalWeight !== BigInt(roll.voters)) return roll
+  const other = hashedRoll({ ...roll, isWeighted: accepted.isWeighted })
+  return equalBytes(other.hash, accepted.hash) ? { ...roll, ...other } : roll
+}
+
+/** Warns if the voters' weights could reveal how someone voted, and returns the `WeightReport`. */
+export function warnOfWeights(
+  voters: readonly { readonly weight: bigint }[] | ScaledRoll,
+  reporter: Pick<Reporter, 'warn'>,
+): WeightReport {
+  const report = weightReport('weights' in voters ? voters.weights : voters.map(({ weight }) => weight))
+  const warning = weightWarning(report, 'weights' in voters ? voters.weightScale : scaleOf(voters))
+  if (warning !== undefined) warn(reporter, warning)
+  return report
+}

@@ -1,0 +1,141 @@
+/**
+ * Knows the names of added voters. The chain has only a keyed tag of each. A registrar notes the people whom
+ * it types, and a note counts only if a certified change has its tag. So a wrong note can mislead no strike.
+ * A registrar who did not sign an addition sees a label such as `[spare 3]`, until it adds that person, too.
+ */
+import { createHmac } from 'node:crypto'
+import { basename, dirname, join } from 'node:path'
+import * as z from 'zod'
+import { toHex } from '../../../../../core/base/index.ts'
+import { type ElectionRecord, issueOf, madeChanges, seriesIdIn } from '../../../../../core/ledger/index.ts'
+import { exists } from '../../../../../node/home/home.ts'
+import { OfficeError } from '../../../error.ts'
+import { readText, replaceFile } from '../../../files.ts'
+import { VOTERS_BYTES_MAX } from '../../../limits.ts'
+import { type Person, personKey } from '../../../reading/voters/directory.ts'
+import { numberKey } from '../../../reading/voters/names.ts'
+import { type Registered, readRegisterFile, type SpareLine } from '../register.ts'
+import { ADDED_FILE } from './lines.ts'
+
+/** The registers of the elections that share one set of codes. A single election is its only paper. */
+export interface Registers<P extends Paper = Paper> {
+  /** The path of the register of all voters. */
+  readonly all: string
+  /** The file beside which added voters are noted, if `all` is only a temporary copy. */
+  readonly origin?: string
+  readonly papers: readonly P[]
+  /** Cancelled papers that gave out spares. Their voters still have those letters. */
+  readonly cancelled?: readonly P[]
+}
+
+export interface Paper {
+  readonly read: { readonly record: ElectionRecord }
+  readonly register: string
+}
+
+export function singleRegister(record: ElectionRecord, register: string): Registers {
+  return { all: register, papers: [{ read: { record }, register }] }
+}
+
+/** Returns the public tag of a person. It covers the name and the voter number. */
+export function tagOf([spare]: readonly SpareLine[], { name, id = '' }: Person): Uint8Array {
+  const hmac = createHmac('sha256', spare?.secret ?? '')
+  return new Uint8Array(hmac.update(`psephos/added-voter\n${personKey({ name, id })}`).digest())
+}
+
+/** Returns a search for an added voter among `people`: by number, or by name if a number is missing. */
+export function lookalikesIn(people: readonly Person[]): (added: Person) => Person | undefined {
+  const all = people.map(({ name, id = '', email = '' }) => [name, id, email].map(numberKey))
+  return (added) => {
+    const [name, id] = [numberKey(added.name), numberKey(added.id ?? '')]
+    const place = all.findIndex((marks) => {
+      if (id !== '' && marks.includes(id)) return true
+      return marks.includes(name) && (id === '' || marks[1] === '')
+    })
+    return people[place]
+  }
+}
+
+const NOTES = z.array(z.strictObject({ name: z.string(), id: z.string() }))
+
+async function notesIn(directory: string): Promise<readonly Person[]> {
+  const path = join(directory, ADDED_FILE)
+  if (!(await exists(path))) return []
+  const text = await readText(path, VOTERS_BYTES_MAX)
+  try {
+    return NOTES.parse(JSON.parse(text))
+  } catch (error) {
+    throw new OfficeError(
+      'register-invalid',
+      `${path} is damaged; delete it, and type the added voters again`,
+      error,
+    )
+  }
+}
+
+/** Returns the people whom this registrar has typed, by their tags in hexadecimal. */
+export async function notedPeople(
+  { all, origin = all }: Registers,
+  spares: readonly SpareLine[],
+): Promise<ReadonlyMap<string, Person>> {
+  const directory = dirname(origin)
+  const ofSeries = seriesIdIn(basename(directory)) === undefined ? [] : await notesIn(dirname(directory))
+  return new Map([...ofSeries, ...(await notesIn(directory))].map((one) => [toHex(tagOf(spares, one)), one]))
+}
+
+export async function notePerson({ all, origin = all }: Registers, { name, id = '' }: Person): Promise<void> {
+  const others = (await notesIn(dirname(origin))).filter((one) => personKey(one) !== personKey({ name, id }))
+  await replaceFile(join(dirname(origin), ADDED_FILE), JSON.stringify([...others, { name, id }]), 0o600)
+}
+
+/** An added voter, with the spare's credential in the register of all voters. */
+export interface Added extends Registered {
+  readonly weight: bigint
+  readonly weightScale: bigint
+  /** If this registrar has not typed the person, the name only says which spare the person has. */
+  readonly isSeen: boolean
+}
+
+export function hasAdditions(record: ElectionRecord): boolean {
+  return madeChanges(record).some(({ request }) => request.change.kind === 'add')
+}
+
+/**
+ * Returns the added voters, including those who were removed later. With `only`, returns those of one paper,
+ * with their credentials there.
+ */
+export async function addedVoters(registers: Registers, only?: Paper): Promise<readonly Added[]> {
+  const asked = only ? [only] : [...(registers.cancelled ?? []), ...registers.papers]
+  const papers = asked.filter(({ read }) => hasAdditions(read.record))
+  if (papers.length === 0) return []
+  const { spares } = await readRegisterFile('', registers.all)
+  const noted = await notedPeople(registers, spares)
+  const additions: { number: number; time: number; person: Person | undefined }[] = []
+  for (const { read, register } of papers)
+    for (const { number, credentialOf } of (await readRegisterFile('', register)).spares) {
+      const made = issueOf(read.record, credentialOf())
+      if (made?.request.change.kind === 'add')
+        additions.push({ number, time: made.time, person: noted.get(toHex(made.request.change.person)) })
+    }
+  // A further paper can add a person with another spare. The first one keeps identifying the person.
+  const people = new Map<number, Person | undefined>()
+  const known = new Set<Person | undefined>()
+  for (const { number, person } of additions.sort((a, b) => a.time - b.time)) {
+    if (person === undefined || !known.has(person)) people.set(number, person)
+    known.add(person)
+  }
+  const lines = only ? (await readRegisterFile('', only.register)).spares : spares
+  return lines
+    .filter(({ number }) => people.has(number))
+    .map(({ number, weight, weightScale = 1n, credentialOf }) => {
+      const person = people.get(number)
+      return {
+        name: `[spare ${number}]`,
+        ...person,
+        weight,
+        weightScale,
+        credentialOf,
+        isSeen: person !== undefined,
+      }
+    })
+}

@@ -1,0 +1,227 @@
+/**
+ * Carries the voters of a cancelled election over to its corrected copy. Each keeps the code that was valid
+ * last. Other registrars can check the people, but only the holder of the codes knows which codes they have.
+ * A voter can test the old code with `credentials check`. If a copy ends without an accepted roll, the next
+ * copy corrects the same original, so letters that were printed for the first copy do not lead to it.
+ *
+ * The copy of a copy, or of a single ballot paper, makes no codes for people who are new on the list.
+ */
+import type { Client } from '../../../../../client/index.ts'
+import { toHex } from '../../../../../core/base/index.ts'
+import {
+  companionOf,
+  type ElectionRecord,
+  membershipOf,
+  provisionsOf,
+} from '../../../../../core/ledger/index.ts'
+import { OfficeError, usageError } from '../../../error.ts'
+import { warn } from '../../../message.ts'
+import { type Person, personKey } from '../../../reading/voters/directory.ts'
+import { atScale, requiredScale, scaleOf } from '../../../reading/voters/scale.ts'
+import type { Voter } from '../../../reading/voters/voter-list.ts'
+import type { VotersFile } from '../../../reading/voters/voters-in.ts'
+import type { Reporter } from '../../../reporter.ts'
+import { finderOf, labelOf } from '../compare.ts'
+import {
+  type CredentialsOptions,
+  issueWithProgress,
+  linksFor,
+  tableOf,
+  writeCodeSet,
+} from '../credentials.ts'
+import { allCodesIn } from '../credentials-file.ts'
+import { POINT_BYTES, pointsFor } from '../issue.ts'
+import { readRegisterFile } from '../register.ts'
+import { loadVoterRegister, type VoterRegister } from '../voter-register.ts'
+import { lookalikesIn, singleRegister } from './added.ts'
+import { type OtherRegisters, withLaterRevocations } from './later-changes.ts'
+import { fittingSpares, newSpares, spareLine } from './lines.ts'
+
+/** The registrar's files of the election that a copy corrects. */
+export interface OldFiles extends OtherRegisters {
+  readonly oldRegister: string
+}
+
+/** Loads the register of the election that `copy` corrects, with the later revocations of its series. */
+export async function originalRegister(
+  client: Client,
+  copy: ElectionRecord,
+  files: OldFiles,
+): Promise<VoterRegister> {
+  const former = await ownRegister(client, copy, files)
+  const record = await withLaterRevocations(client, former, files)
+  return record === former.elections[0]!.record
+    ? former
+    : loadVoterRegister(singleRegister(record, files.oldRegister))
+}
+
+/** Loads the register of the election that `copy` corrects, as it was when that election ended. */
+export async function ownRegister(
+  client: Client,
+  copy: ElectionRecord,
+  { oldRegister }: OldFiles,
+): Promise<VoterRegister> {
+  const { corrects } = companionOf(copy)
+  if (corrects === undefined)
+    throw usageError(`${copy.draft.uuid} is no corrected copy; draft one with psephos election copy`)
+  const { record } = await client.election(corrects)
+  const former = await loadVoterRegister(singleRegister(record, oldRegister))
+  const [first] = former.people
+  // Letters can be printed for a draft that never accepts their roll. Then only the seal names the election.
+  const fits = record.roll
+    ? first && (await client.voter(corrects, first.credentialOf())).isOnRoll
+    : (await readRegisterFile('', oldRegister)).proven()?.uuid === corrects
+  if (fits) return former
+  throw new OfficeError(
+    'register-unfit',
+    `${oldRegister} is not the register of the roll of ${corrects}; give that one`,
+  )
+}
+
+/** Finds who each voter of a list was before. Among namesakes, an equal line wins, and then a valid code. */
+function formerPeople(list: readonly Voter[], former: VoterRegister): ReadonlyMap<Voter, Person> {
+  const find = finderOf(list)
+  const people = new Map<Voter, Person>()
+  for (const person of former.people) {
+    const voter = find(person)
+    if (voter === undefined) continue
+    const rank = (one: Person): number =>
+      personKey(one) === personKey(voter) ? 2 : Number(former.currentCode(one) !== undefined)
+    if (!people.has(voter) || rank(person) > rank(people.get(voter)!)) people.set(voter, person)
+  }
+  return people
+}
+
+/** Returns a list without the removed voters, and with the added ones, who keep their own scale. */
+export function correctedList(
+  list: readonly Voter[],
+  former: VoterRegister,
+  reporter: Reporter,
+): readonly Voter[] {
+  const original = former.elections[0]!
+  // The list may have voters of other ballot papers, or voters who were removed before an earlier copy.
+  const isClosed =
+    membershipOf(original.record) !== undefined || companionOf(original.record).corrects !== undefined
+  const before = formerPeople(list, former)
+  const listed = new Set(before.values())
+  const kept = list.filter((voter) =>
+    before.has(voter) ? former.currentCode(before.get(voter)!) : !isClosed,
+  )
+  const added = former.added.filter((person) => former.currentCode(person) && !listed.has(person))
+  const newcomers = kept.filter((voter) => !before.has(voter))
+  requireOnce(added, newcomers)
+  const lost = former.people
+    .slice(0, former.people.length - former.added.length)
+    .filter((one) => former.currentCode(one) && !listed.has(one))
+  if (lost.length > 0)
+    warn(reporter, (t) => t.spares.leftOut({ count: lost.length, names: lost.map(labelOf).join(', ') }))
+  const count = added.filter(({ isSeen }) => !isSeen).length
+  if (count > 0) warn(reporter, (t) => t.spares.unseen({ count }))
+  return [
+    ...kept,
+    ...added.map(({ name, id = '', weight, weightScale }) => ({ name, id, weight, weightScale })),
+  ]
+}
+
+/** Fails if a list now has an added voter in another spelling. That voter would get a second code. */
+function requireOnce(added: readonly Person[], newcomers: readonly Voter[]): void {
+  const lookalikeOf = lookalikesIn(newcomers)
+  for (const person of added) {
+    const listed = lookalikeOf(person)
+    if (listed === undefined) continue
+    throw new OfficeError(
+      'voter-added-twice',
+      `"${labelOf(listed)}" on your list may be the added voter "${labelOf(person)}", who would get two ` +
+        'votes. If so, take that line off the list: the copy keeps added voters. If not, give that line ' +
+        'a name and a number that tell them apart',
+    )
+  }
+}
+
+export interface CopyOptions extends CredentialsOptions, OldFiles {
+  /** The directory of the old codes. Without it, or with return codes, all voters get new codes. */
+  readonly oldCodes?: string
+}
+
+export interface CopiedCodes {
+  readonly roll: string
+  readonly register: string
+  readonly voters: number
+  /** The voters who had no code before. */
+  readonly newLetters: readonly string[]
+  /** Set if no old letter is valid in the copy. */
+  readonly areAllNew?: true
+}
+
+/**
+ * Whether a copy may keep the codes of its original. With return codes it may not: a page that has seen a
+ * voter's check numbers could show them again for another choice.
+ */
+export function keepsCodes(original: ElectionRecord, copy: Parameters<typeof provisionsOf>[0]): boolean {
+  return !provisionsOf(original).returnCodes && !provisionsOf(copy).returnCodes
+}
+
+/** Writes the codes, register and roll of a corrected copy. Unused spare letters stay spares. */
+export async function copyCodes(
+  client: Client,
+  list: VotersFile,
+  options: CopyOptions,
+  reporter: Reporter,
+): Promise<CopiedCodes> {
+  const { election, out } = options
+  const { record } = await client.election(election)
+  const former = await originalRegister(client, record, options)
+  const original = former.elections[0]!
+  const oldCodes = keepsCodes(original.record, record) ? options.oldCodes : undefined
+  const table = tableOf(list)
+  const scale = requiredScale(record) ?? scaleOf([...table.voters, ...former.spares])
+  const voters = atScale(correctedList(table.voters, former, reporter), scale)
+  const old = pointsFor(original.record.draft.uuid, oldCodes === undefined ? [] : await allCodesIn(oldCodes))
+  const codes = new Map(
+    old.credentials.map((code, i) => [
+      toHex(old.points.subarray(i * POINT_BYTES, (i + 1) * POINT_BYTES)),
+      code,
+    ]),
+  )
+  const { spares: most = 0, returnCodes = false } = provisionsOf(record)
+  const keepsSpares = oldCodes !== undefined && former.spares.length > 0
+  const unused = keepsSpares
+    ? fittingSpares(voters, atScale(former.unusedSpares, scale).map(spareLine)).slice(0, most)
+    : []
+  const current = new Map<Voter, Uint8Array | undefined>([
+    ...[...formerPeople(voters, former)].map(
+      ([voter, person]) => [voter, former.currentCode(person)] as const,
+    ),
+    ...unused.map((spare) => [spare, spare.credentialOf()] as const),
+  ])
+  const codeOf = (line: Voter): string | undefined => codes.get(toHex(current.get(line) ?? new Uint8Array()))
+  const lines = [...voters, ...(keepsSpares ? unused : newSpares(voters, most))]
+  const fresh = [
+    ...(
+      await issueWithProgress(
+        election,
+        lines.filter((line) => !codeOf(line)),
+        reporter,
+      )
+    ).credentials,
+  ]
+  const made = pointsFor(
+    election,
+    lines.map((line) => codeOf(line) ?? fresh.pop()!),
+  )
+  const headings = { ...(voters.some(({ id }) => id) && { id: 'number' }), ...table.headings }
+  const isWeighted = table.isWeighted || lines.some(({ weight }) => weight !== 1n)
+  const { roll, register } = await writeCodeSet(
+    out,
+    { ...table, headings, isWeighted, voters: lines },
+    made,
+    { ...options, returnCodes, linkOf: linksFor(options) },
+  )
+  return {
+    roll,
+    register,
+    voters: voters.length,
+    newLetters: voters.filter((one) => !codeOf(one)).map(labelOf),
+    ...(oldCodes === undefined && { areAllNew: true }),
+  }
+}

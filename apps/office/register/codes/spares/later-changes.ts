@@ -1,0 +1,149 @@
+/**
+ * Finds the codes that were revoked on the other ballot papers of a series after one paper had ended. The copy
+ * of that paper must not make them valid again.
+ */
+import { dirname, join } from 'node:path'
+import { type Client, readSeries } from '../../../../../client/index.ts'
+import { toHex } from '../../../../../core/base/index.ts'
+import {
+  awaitsCount,
+  closingOf,
+  currentCredential,
+  draftedAt,
+  type ElectionRecord,
+  isCopy,
+  issueOf,
+  type MadeChange,
+  madeChanges,
+  type Removal,
+  type Replacement,
+} from '../../../../../core/ledger/index.ts'
+import { OfficeError } from '../../../error.ts'
+import { paperOf } from '../../../reading/chain/papers.ts'
+import { type Person, personKey } from '../../../reading/voters/directory.ts'
+import { oneLine } from '../../../text.ts'
+import { registersIn } from '../forget.ts'
+import { readRegisterFile } from '../register.ts'
+import { isUnusedOn, loadVoterRegister, numberOn, type VoterRegister } from '../voter-register.ts'
+import { singleRegister } from './added.ts'
+
+/** Says where a registrar has the registers of the other ballot papers. */
+export interface OtherRegisters {
+  /** Default: the files of `otherRegisters`, and the folders beside that of the original's register. */
+  readonly registerOf?: (paper: ElectionRecord) => Promise<string | undefined>
+  readonly otherRegisters?: readonly string[]
+}
+
+interface Revocation {
+  readonly made: MadeChange
+  readonly kind: (Replacement | Removal)['kind']
+  readonly person: Person
+  readonly spare: number | undefined
+}
+
+/** Returns the record of an ended ballot paper as if it had got the later revocations of its series, too. */
+export async function withLaterRevocations(
+  client: Pick<Client, 'election'>,
+  former: VoterRegister,
+  files: OtherRegisters,
+): Promise<ElectionRecord> {
+  const { record: ended, firsts, spares } = former.elections[0]!
+  let record = ended
+  for (const { made, kind, person, spare: number } of await laterRevocations(client, former, files)) {
+    const first = firsts.get(personKey(former.find(person) ?? person))
+    const credential = first && currentCredential(record, first)
+    const spare = number === undefined ? undefined : spares.get(number)
+    // Each of the person's other papers has the same change.
+    if (credential === undefined || (kind !== 'remove' && (!spare || issueOf(record, spare)))) continue
+    const change = kind === 'remove' ? { kind, credential } : { kind, credential, spare: spare! }
+    const all = [...madeChanges(record), { ...made, request: { ...made.request, change } }]
+    record = { ...record, changes: { ...record.changes!, made: all } }
+  }
+  return record
+}
+
+async function laterRevocations(
+  client: Pick<Client, 'election'>,
+  former: VoterRegister,
+  files: OtherRegisters,
+): Promise<readonly Revocation[]> {
+  const ended = former.elections[0]!.record
+  const place = await paperOf(ended, client.election)
+  if (place === undefined) return []
+  const since = ended.course?.cancelledAt ?? draftedAt(ended)
+  const { members } = await readSeries(client.election, place.id)
+  const others = members.filter(({ number }) => number !== place.number)
+  const revocations: Revocation[] = []
+  for (const { record } of others.flatMap(({ corrected, read }) => [...corrected, read])) {
+    const later = madeChanges(record).filter(
+      ({ time, request }) => time >= since && 'credential' in request.change,
+    )
+    if (later.length === 0) continue
+    const register = await (files.registerOf?.(record) ?? registerAmong(record, former.registers.all, files))
+    if (register === undefined) throw lacking(record)
+    const voters = await loadVoterRegister(singleRegister(record, register))
+    const codes = voters.elections[0]!
+    for (const made of later) {
+      const change = made.request.change as Replacement | Removal
+      const person = voters.personIn(codes, change)
+      if (person === undefined) throw lacking(record)
+      const spare = change.kind === 'remove' ? undefined : numberOn(codes, change.spare)
+      revocations.push({ made, kind: change.kind, person, spare })
+    }
+  }
+  return revocations.sort((one, other) => one.made.time - other.made.time)
+}
+
+async function registerAmong(
+  { draft }: ElectionRecord,
+  oldRegister: string,
+  { otherRegisters = [] }: OtherRegisters,
+): Promise<string | undefined> {
+  for (const file of otherRegisters)
+    if ((await readRegisterFile('', file)).proven()?.uuid === draft.uuid) return file
+  return (await registersIn(join(dirname(dirname(oldRegister)), draft.uuid)))[0]
+}
+
+function lacking({ draft }: ElectionRecord): OfficeError {
+  return new OfficeError(
+    'register-unfit',
+    `codes were revoked on the ballot paper "${oneLine(draft.name)}" after the cancellation, and the copy must ` +
+      `not make them valid again. Give the register of ${draft.uuid} with --other-registers`,
+  )
+}
+
+/** A ballot that counts in a corrected paper, although another paper has revoked its code. */
+export interface MissedRevocation {
+  readonly record: ElectionRecord
+  readonly change: Removal
+  readonly person: Person
+  readonly reason: string
+}
+
+/** Finds the revocations that came too late for the codes of a closed copy, and were not repeated there. */
+export async function missedRevocations(
+  client: Pick<Client, 'voter'>,
+  register: VoterRegister,
+): Promise<readonly MissedRevocation[]> {
+  const missed = new Map<string, MissedRevocation>()
+  const all = register.elections.flatMap((codes) =>
+    madeChanges(codes.record).map((made) => ({ codes, made })),
+  )
+  for (const copy of register.elections.filter(({ record }) => isCopy(record) && awaitsCount(record)))
+    for (const { codes, made } of all) {
+      const { record } = copy
+      const { change, reason } = made.request
+      if (codes === copy || !('credential' in change) || made.time >= closingOf(record)) continue
+      const person = register.personIn(codes, change)
+      const credential = person && register.currentCode(person, copy)
+      // New letters have replaced a lost code, too.
+      const isMissed =
+        change.kind === 'remove' ||
+        (!copy.hasOwnLetters && isUnusedOn(copy, numberOn(codes, change.spare) ?? 0))
+      if (person === undefined || credential === undefined || !isMissed) continue
+      const { tracker, isStruckOff } = await client.voter(record.draft.uuid, credential)
+      if (tracker !== undefined && !isStruckOff)
+        missed.set(toHex(credential), { record, change: { kind: 'remove', credential }, person, reason })
+    }
+  return [...missed.values()]
+}

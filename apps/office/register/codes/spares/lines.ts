@@ -1,0 +1,78 @@
+/**
+ * Writes and recognises the lines of spare codes in a register. In place of a name, such a line has the
+ * number of the spare's letter, its weight and the register's secret, so the seal covers all three.
+ */
+import { toHex } from '../../../../../core/base/index.ts'
+import { MAX_SPARES } from '../../../../../core/election/rules/index.ts'
+import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../../core/ledger/index.ts'
+import { systemRandom } from '../../../../../node/random.ts'
+import { usageError } from '../../../error.ts'
+import type { Person } from '../../../reading/voters/directory.ts'
+import { scaleOf } from '../../../reading/voters/scale.ts'
+import type { Voter } from '../../../reading/voters/voter-list.ts'
+
+export interface Spare {
+  readonly number: number
+  readonly weight: bigint
+  readonly weightScale?: bigint
+  /** The key of the tags by which registrars name an added voter in public. */
+  readonly secret: string
+}
+
+/** The private spare codes. They have a file of their own, so that no mail merge sends them out. */
+export const SPARE_CODES_FILE = 'spare-codes.csv'
+/** The people whom a registrar has asked to add. The file lies beside the register. */
+export const ADDED_FILE = 'register-added.json'
+
+const LINE = /^\[spare ([1-9]\d{0,5}) weight ([1-9]\d{0,15})(?:\/([1-9]\d{0,15}))? key ([\da-f]{32})\]$/
+
+export function spareIn({ name }: Person): Spare | undefined {
+  const [, number, weight = '', scale, secret = ''] = LINE.exec(name) ?? []
+  return number === undefined
+    ? undefined
+    : { number: Number(number), weight: BigInt(weight), ...(scale && { weightScale: BigInt(scale) }), secret }
+}
+
+/** Returns a spare with the name under which a register lists it. */
+export function spareLine<T extends Spare>(spare: T): T & Voter {
+  const { number, weight, weightScale = 1n, secret } = spare
+  const votes = weightScale === 1n ? weight : `${weight}/${weightScale}`
+  return { ...spare, name: `[spare ${number} weight ${votes} key ${secret}]` }
+}
+
+export function isPerson(line: Person): boolean {
+  return !LINE.test(line.name)
+}
+
+/** Leaves out the spares with which a roll would have too many entries or votes. */
+export function fittingSpares<T extends Pick<Voter, 'weight'>>(
+  voters: readonly Voter[],
+  spares: readonly T[],
+): readonly T[] {
+  let room = voters.reduce((left, { weight }) => left - weight, MAX_TOTAL_WEIGHT)
+  const fitting: T[] = []
+  for (const spare of spares) {
+    if (spare.weight > room || voters.length + fitting.length >= MAX_VOTERS) continue
+    room -= spare.weight
+    fitting.push(spare)
+  }
+  return fitting
+}
+
+/** Makes the lines of spares. Each weight gets one, the commonest first; the rest go in proportion. */
+export function newSpares(voters: readonly Voter[], count = 0): readonly Voter[] {
+  if (count === 0) return []
+  if (count > MAX_SPARES) throw usageError(`a roll has at most ${MAX_SPARES} spare codes; ask for fewer`)
+  const sizes = new Map<bigint, number>()
+  for (const { weight } of voters) sizes.set(weight, (sizes.get(weight) ?? 0) + 1)
+  const kinds = [...sizes].sort((a, b) => b[1] - a[1]).slice(0, count)
+  const all = kinds.flatMap(([weight, size]) => Array<bigint>(size).fill(weight))
+  const length = count - kinds.length
+  const rest = Array.from({ length }, (_, i) => all[Math.floor(((i + 0.5) * all.length) / length)]!)
+  const secret = toHex(systemRandom(16))
+  const weightScale = scaleOf(voters)
+  const wanted = [...kinds.map(([weight]) => weight), ...rest].map((weight) => ({ weight }))
+  return fittingSpares(voters, wanted).map(({ weight }, i) =>
+    spareLine({ number: i + 1, weight, weightScale, secret }),
+  )
+}

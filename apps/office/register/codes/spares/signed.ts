@@ -1,0 +1,63 @@
+/** Checks the spares that a registrar signs with a roll. A voter who is signed as a spare could not vote. */
+import { toHex } from '../../../../../core/base/index.ts'
+import { rollEntries } from '../../../../../core/election/index.ts'
+import { type ElectionRecord, madeChanges, provisionsOf } from '../../../../../core/ledger/index.ts'
+import { OfficeError } from '../../../error.ts'
+import { warn } from '../../../message.ts'
+import type { Reporter } from '../../../reporter.ts'
+import type { ComparedVoter } from '../compare.ts'
+import type { SpareLine } from '../register.ts'
+import type { RollFile } from '../roll.ts'
+
+/** Fails unless the register's spares are exactly those of the roll file. Returns their lines. */
+export function compareSpares(roll: RollFile, lines: readonly SpareLine[]): readonly ComparedVoter[] {
+  const found = lines.map(({ name, weight, credentialOf }) => ({
+    name,
+    weight,
+    credential: toHex(credentialOf()),
+  }))
+  const marked = (roll.spares ?? [])
+    .flatMap((place) => rollEntries(roll, place, place + 1))
+    .map(({ credential, weight }) => `${toHex(credential)} ${weight}`)
+  const listed = found.map(({ credential, weight }) => `${credential} ${weight}`)
+  const isNumbered = new Set(lines.map(({ number }) => number)).size === lines.length
+  const hasOneSecret = new Set(lines.map(({ secret }) => secret)).size <= 1
+  const hasScale = lines.every(({ weightScale = 1n }) => weightScale === (roll.weightScale ?? 1n))
+  if (isNumbered && hasOneSecret && hasScale && marked.sort().join() === listed.sort().join()) return found
+  throw new OfficeError(
+    'register-unfit',
+    `the ${marked.length} spare codes of the roll are not the ${lines.length} of the register. ` +
+      'Do not sign; ask for both files as they were made with the codes',
+  )
+}
+
+/** Fails if the election cannot take the roll's spares, and warns if it provides for some in vain. */
+export function requireSpares(roll: RollFile, record: ElectionRecord, reporter: Reporter): void {
+  const { spares = [] } = roll
+  const most = provisionsOf(record).spares ?? 0
+  if (spares.length > most)
+    throw new OfficeError(
+      'roll-invalid',
+      `the roll has ${spares.length} spare codes, but the draft allows ${most}; make new codes`,
+    )
+  if (most === 0) return
+  if (record.roll !== undefined && acceptedSpares(roll, record).join() !== spares.join())
+    throw new OfficeError(
+      'roll-differs',
+      'the registrars have accepted other spare codes than this roll file names; ask them why',
+    )
+  if (spares.length === 0) warn(reporter, (t) => t.spares.none)
+}
+
+/** Returns the places of the accepted roll's spares: the unused ones, and those that are given out. */
+function acceptedSpares(roll: RollFile, record: ElectionRecord): readonly number[] {
+  const unused = new Set(record.changes?.unusedSpares)
+  const given = new Set(
+    madeChanges(record).flatMap(({ request: { change } }) =>
+      'spare' in change ? [toHex(change.spare)] : [],
+    ),
+  )
+  return rollEntries(roll).flatMap(({ credential }, place) =>
+    unused.has(place) || given.has(toHex(credential)) ? [place] : [],
+  )
+}

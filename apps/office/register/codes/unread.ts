@@ -1,0 +1,48 @@
+/** Checks that no voter was missed when a register or a file of entries was parsed. */
+import { firstUnread, rawLines } from '../../reading/tables/raw-lines.ts'
+
+/** The credential and proof that the parser found in one entry or row, in hexadecimal. */
+export interface ReadEntry {
+  readonly credential: string
+  readonly proof?: string | undefined
+}
+
+/** Returns the public credentials in a text. */
+export function credentialsOf(text: string): readonly string[] {
+  return text.match(/(?<![\da-f])[\da-f]{64}(?![\da-f])/gi) ?? []
+}
+
+/**
+ * Returns the proofs in a text. A proof counts only if it directly follows a credential, in the CSV or JSON
+ * format that `credentials enrol` writes.
+ */
+export function proofsOf(text: string): readonly string[] {
+  return text.match(/(?<=[\da-f]{64}(?:,|","proof":"))[\da-f]{128}/gi) ?? []
+}
+
+/**
+ * Returns an error message for the first line with a credential or proof that is not in `read`, or undefined
+ * if there is no such line.
+ */
+export function faultOfUnread(bytes: Uint8Array, read: readonly ReadEntry[]): string | undefined {
+  const lines = rawLines(bytes)
+  const credentials = read.map(({ credential }) => credential.toLowerCase())
+  const known = new Set(credentials)
+  const credentialIn = (line: string): readonly string[] => {
+    // A voter number can look like a credential. So if a line has several values that look like credentials,
+    // it is enough that the parser found one of them.
+    const all = credentialsOf(line)
+    return all.length === 0 ? [] : [all.find((one) => known.has(one.toLowerCase())) ?? all[0]!]
+  }
+  const proofs = read.flatMap(({ proof }) => proof ?? [])
+  const line = firstUnread(lines, proofsOf, proofs) ?? firstUnread(lines, credentialIn, credentials)
+  return line === undefined ? undefined : unreadText(line)
+}
+
+/** Returns the error message for a line on which the parser has missed a voter. */
+export function unreadText(line: number): string {
+  return (
+    `line ${line}: other text hides a voter on this line. Keep the voter, on a line of its own, ` +
+    'and remove what does not belong in the file, such as a quotation mark on an earlier line'
+  )
+}

@@ -1,0 +1,270 @@
+/** Joins a registrar's own registers with the certified changes, to say which person has which code now. */
+
+import type { CertifiedElection } from '../../../../client/index.ts'
+import { equalBytes, fromHex, present, toHex } from '../../../../core/base/index.ts'
+import { credentialSecret, publicCredential } from '../../../../core/election/index.ts'
+import {
+  applies,
+  currentCredential,
+  type ElectionRecord,
+  firstCredential,
+  isBeforeCount,
+  issueOf,
+  isVoterChange,
+  madeChanges,
+  revocationOf,
+  statusOf,
+  type VoterChange,
+} from '../../../../core/ledger/index.ts'
+import { OfficeError, usageError } from '../../error.ts'
+import { requestId, waitingRequests } from '../../reading/chain/standing.ts'
+import { type Person, personKey } from '../../reading/voters/directory.ts'
+import { finderOf, labelOf } from './compare.ts'
+import { type Registered, readRegisterFile, type SpareLine } from './register.ts'
+import { type Added, addedVoters, notedPeople, type Paper, type Registers } from './spares/added.ts'
+
+/** The codes of one election or ballot paper. */
+export interface ElectionCodes {
+  readonly record: ElectionRecord
+  /** The credentials of the spares, by number. */
+  readonly spares: ReadonlyMap<number, Uint8Array>
+  /** Each voter's first credential, by `personKey`. */
+  readonly firsts: ReadonlyMap<string, Uint8Array>
+  /** The voters, by their first credentials in hexadecimal. */
+  readonly owners: ReadonlyMap<string, Person>
+  /** Whether it is a corrected paper with new codes, and so with other spare letters than its series. */
+  readonly hasOwnLetters: boolean
+}
+
+/** A change of one voter in all of that voter's elections. */
+export interface VoterChangeRow {
+  readonly kind: VoterChange['kind']
+  readonly person: Person | undefined
+  readonly spare: number | undefined
+  readonly reason: string
+  /** A change is `waiting` until all elections have made it, and `void` if its spare was revoked later. */
+  readonly state: 'made' | 'waiting' | 'void'
+  /** The ids of its requests. Each ballot paper has its own. */
+  readonly requests: readonly string[]
+}
+
+/** Empty if a person still has the first letter. */
+export interface VoterStatus {
+  readonly revoked?: 'replaced' | 'removed'
+  /** The number of the spare letter that is valid for the person. */
+  readonly letter?: number
+}
+
+interface PaperPeople {
+  /** The first credentials on this paper, by the hexadecimal credentials in the register of all voters. */
+  readonly credentials: ReadonlyMap<string, Uint8Array>
+  /** The people who are on a corrected paper, but not in the register of all voters. */
+  readonly unmatched: readonly string[]
+}
+
+export interface VoterRegister<P extends Paper = Paper> {
+  readonly registers: Registers
+  /** All who ever were voters, including the added ones. */
+  readonly people: readonly Registered[]
+  readonly added: readonly Added[]
+  readonly spares: readonly SpareLine[]
+  /** The spares that no election has given out. */
+  readonly unusedSpares: readonly SpareLine[]
+  readonly elections: readonly ElectionCodes[]
+  /** The changes of voters that are made or requested. */
+  readonly changes: readonly VoterChangeRow[]
+  /** Number of additions, made or requested, whose person this registrar has not typed. */
+  readonly unseenAdditions: number
+  /** Returns each ballot paper with its people. Throws if the register has a person or credential twice. */
+  boxes(): readonly (P & PaperPeople)[]
+  /** Finds the person of a line from another file. */
+  find(person: Person): Registered | undefined
+  /** Returns the public credential that is valid for a person. Default: in the first election. */
+  currentCode(person: Person, election?: ElectionCodes): Uint8Array | undefined
+  status(person: Person): VoterStatus
+  /** Like `status`, for the secret code of a letter. It counts as revoked once any election refuses it. */
+  statusOfLetter(code: string): VoterStatus
+  /** Returns the person whom a change is about; undefined if the registrar's own files do not say. */
+  personIn(election: ElectionCodes, change: VoterChange): Person | undefined
+}
+
+/** Reads the registers. With the election's `uuid`, also takes a file of secret codes, which has no spares. */
+export async function loadVoterRegister<P extends Paper>(
+  registers: Registers<P>,
+  uuid = '',
+): Promise<VoterRegister<P>> {
+  const all = await readRegisterFile(uuid, registers.all)
+  if (uuid === '' && all.people.some(({ isSecret }) => isSecret))
+    throw usageError(`${registers.all} has the voters' secret codes; give register.csv instead`)
+  const noted = await notedPeople(registers, all.spares)
+  const spent = new Set<number>()
+  for (const { read, register } of registers.cancelled ?? [])
+    for (const { number, credentialOf } of (await readRegisterFile('', register)).spares)
+      if (issueOf(read.record, credentialOf())) spent.add(number)
+  const added = await addedVoters(registers)
+  const everybody = [...all.people, ...added]
+  const find = finderOf(everybody)
+  const elections: ElectionCodes[] = []
+  for (const { read, register } of registers.papers) {
+    const own = register === registers.all ? all : await readRegisterFile('', register)
+    const people = [...own.people, ...(await addedVoters(registers, { read, register }))]
+    const hasOwnLetters = own.spares.some(({ secret }) => secret !== all.spares[0]?.secret)
+    // New letters repeat the spent numbers, so the changes before the copy would look half made.
+    const spares = own.spares.filter(
+      (one) => !(hasOwnLetters && spent.has(one.number)) || issueOf(read.record, one.credentialOf()),
+    )
+    elections.push({
+      record: read.record,
+      hasOwnLetters,
+      spares: new Map(spares.map(({ number, credentialOf }) => [number, credentialOf()])),
+      firsts: new Map(people.map((one) => [personKey(find(one) ?? one), one.credentialOf()])),
+      owners: new Map(people.map((one) => [toHex(one.credentialOf()), find(one) ?? one])),
+    })
+  }
+  const personIn: VoterRegister['personIn'] = ({ record, owners }, change) =>
+    change.kind === 'add'
+      ? noted.get(toHex(change.person))
+      : owners.get(toHex(firstCredential(record, change.credential)))
+  const isUnused = ({ number }: SpareLine): boolean =>
+    !spent.has(number) && elections.every((codes) => !codes.spares.has(number) || isUnusedOn(codes, number))
+  const changes = changesIn(elections, personIn)
+  const statuses = statusesAfter(changes)
+  return {
+    registers,
+    people: everybody,
+    added,
+    spares: all.spares,
+    unusedSpares: all.spares.filter(isUnused),
+    elections,
+    changes,
+    unseenAdditions: changes.filter(({ kind, person }) => kind === 'add' && person === undefined).length,
+    boxes: () => peopleOnPapers(everybody, elections).map((own, i) => ({ ...registers.papers[i]!, ...own })),
+    find,
+    currentCode: (person, election = elections[0]!) => credentialOn(election, person),
+    status: (person) => statuses.get(personKey(find(person) ?? person)) ?? {},
+    statusOfLetter: (code) => {
+      for (const { record, owners } of elections) {
+        const credential = publicCredential(credentialSecret(record.draft.uuid, code))
+        if (revocationOf(record, credential) === undefined) continue
+        const owner = owners.get(toHex(credential))
+        return { revoked: 'replaced', ...(owner && statuses.get(personKey(owner))) }
+      }
+      return {}
+    },
+    personIn,
+  }
+}
+
+function credentialOn({ record, firsts }: ElectionCodes, person: Person): Uint8Array | undefined {
+  const first = firsts.get(personKey(person))
+  return first && currentCredential(record, first)
+}
+
+/** Returns the number of the spare letter that has this credential. */
+export function numberOn({ spares }: ElectionCodes, credential: Uint8Array | undefined): number | undefined {
+  return credential && [...spares].find(([, spare]) => equalBytes(spare, credential))?.[0]
+}
+
+export function isUnusedOn({ record, spares }: ElectionCodes, number: number): boolean {
+  return spares.has(number) && issueOf(record, spares.get(number)!) === undefined
+}
+
+/** Whether an election still takes this kind of change. One whose count waits may have to reopen first. */
+export function isLive({ record }: ElectionCodes, kind: VoterChange['kind']): boolean {
+  if (statusOf(record) === 'closed') return kind === 'remove' || !applies('removals', record)
+  return isBeforeCount(record) && statusOf(record) !== 'on-hold'
+}
+
+/** Whether an election lacks a person's change, or lets the person's new letter vote for another. */
+function lagsOn(codes: ElectionCodes, person: Person, number: number | undefined): boolean {
+  const own = credentialOn(codes, person)
+  if (number === undefined || isUnusedOn(codes, number)) return own !== undefined
+  const spare = codes.spares.get(number)
+  if (spare === undefined) return false
+  return own === undefined ? revocationOf(codes.record, spare) === undefined : !equalBytes(own, spare)
+}
+
+function changesIn(
+  elections: readonly ElectionCodes[],
+  personIn: VoterRegister['personIn'],
+): readonly VoterChangeRow[] {
+  const entries = new Map<string, VoterChangeRow>()
+  for (const isMade of [true, false])
+    for (const codes of elections)
+      for (const { request } of isMade ? madeChanges(codes.record) : waitingRequests([codes.record])) {
+        const { change, reason } = request
+        if (!isVoterChange(change)) continue
+        const person = personIn(codes, change)
+        const spare = 'spare' in change ? numberOn(codes, change.spare) : undefined
+        const isVoid =
+          'spare' in change && numberOn(codes, currentCredential(codes.record, change.spare)) !== spare
+        const lags = (other: ElectionCodes): boolean => person !== undefined && lagsOn(other, person, spare)
+        const isWhole = isMade && !elections.filter((one) => isLive(one, change.kind)).some(lags)
+        const state = isVoid ? 'void' : isWhole ? 'made' : 'waiting'
+        const key = [change.kind, spare, person && personKey(person)].join()
+        const requests = [...(entries.get(key)?.requests ?? []), requestId(request)]
+        entries.set(key, { kind: change.kind, person, spare, reason, state, requests })
+      }
+  return [...entries.values()]
+}
+
+function statusesAfter(changes: readonly VoterChangeRow[]): ReadonlyMap<string, VoterStatus> {
+  const statuses = new Map<string, VoterStatus>()
+  for (const { kind, person, spare, state } of changes) {
+    if (person === undefined || state === 'waiting') continue
+    // The rows are in the order of the ballot papers, not of time. A removal is always a person's last change.
+    if (statuses.get(personKey(person))?.revoked === 'removed') continue
+    const status: VoterStatus = {
+      ...(kind !== 'add' && { revoked: kind === 'remove' ? 'removed' : 'replaced' }),
+      ...(state === 'made' && present({ letter: spare })),
+    }
+    statuses.set(personKey(person), { ...statuses.get(personKey(person)), ...status })
+  }
+  return statuses
+}
+
+function peopleOnPapers(
+  people: readonly Registered[],
+  elections: readonly ElectionCodes[],
+): readonly PaperPeople[] {
+  const known = new Map<string, string>()
+  for (const person of people) {
+    if (known.has(personKey(person)))
+      throw new OfficeError(
+        'register-unfit',
+        `the register has "${labelOf(person)}" twice; use the one that you signed with`,
+      )
+    known.set(personKey(person), toHex(person.credentialOf()))
+  }
+  if (new Set(known.values()).size < known.size)
+    throw new OfficeError(
+      'register-unfit',
+      'the register has a credential twice; use the one that you signed with',
+    )
+  return elections.map(({ owners }) => {
+    const credentials = new Map<string, Uint8Array>()
+    const unmatched: string[] = []
+    for (const [credential, person] of owners) {
+      const key = known.get(personKey(person))
+      if (key === undefined || credentials.has(key)) unmatched.push(labelOf(person))
+      else credentials.set(key, fromHex(credential)!)
+    }
+    return { credentials, unmatched }
+  })
+}
+
+/** An election in which voters cast ballots. A ballot paper also says which credentials its voters have. */
+export interface BallotBox extends Partial<PaperPeople> {
+  readonly read: CertifiedElection
+}
+
+/** Turns a credential of the register of all voters into the voter's credential in a box, if there is one. */
+export function credentialIn({ credentials }: BallotBox, registered: Uint8Array): Uint8Array | undefined {
+  return credentials === undefined ? registered : credentials.get(toHex(registered))
+}
+
+/** Like {@link credentialIn}, but follows replacements. Undefined for a removed voter. */
+export function currentCodeIn(box: BallotBox, registered: Uint8Array): Uint8Array | undefined {
+  const first = credentialIn(box, registered)
+  return first && currentCredential(box.read.record, first)
+}

@@ -1,0 +1,44 @@
+/**
+ * Parses `--page`, which gives the addresses of the voters' page for use in letters and lists. All addresses
+ * are printed, but links and QR codes use only the first.
+ */
+import { domainToUnicode } from 'node:url'
+import { parsePageAddress } from '../../../../client/index.ts'
+import { usageError } from '../../error.ts'
+import { PAGE_LENGTH_MAX, PAGES_MAX } from '../../limits.ts'
+
+export interface VotersPages {
+  /** The first address, from which {@link letterLink} builds links and QR codes. */
+  readonly link: string
+  /** The addresses as people read and type them, one for each institution. */
+  readonly printed: readonly string[]
+}
+
+/** Parses the values of `--page`. Throws a usage error if one is invalid. */
+export function readPages(given: readonly string[]): VotersPages {
+  const pages = given.map((text) => {
+    const page = parsePageAddress(text)
+    if (!page.ok) throw usageError(`--page: ${page.error.detail}`)
+    if (page.value.length > PAGE_LENGTH_MAX)
+      throw usageError(
+        `--page: "${page.value}" has ${page.value.length} characters; with more than ${PAGE_LENGTH_MAX}, the QR code is hard to scan, and the address is hard to type`,
+      )
+    return page.value
+  })
+  const [link] = pages
+  if (link === undefined || pages.length > PAGES_MAX)
+    throw usageError(`--page: name one address, or ${PAGES_MAX} of two institutions, not ${pages.length}`)
+  return { link, printed: [...new Set(pages.map(printedAddress))] }
+}
+
+/**
+ * Formats an address for printing. The result keeps `https://`, because older browsers otherwise try http
+ * first. A path keeps its trailing `/`, because some servers do not find the page without it.
+ */
+function printedAddress(page: string): string {
+  const { protocol, hostname, port, pathname } = new URL(page)
+  const name = domainToUnicode(hostname) || hostname
+  const host = port === '' ? name : `${name}:${port}`
+  const path = pathname === '/' ? '' : decodeURI(pathname)
+  return `${protocol}//${host}${path}`
+}

@@ -1,0 +1,188 @@
+/**
+ * Checks a roll against the exchanges of its election before a registrar signs the roll.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - Before protocol version 5, a voter in a reserve can hand in a key of another group with the same weight,
+ *   and void its ballot by voting on paper.
+ */
+
+import type { Client } from '../../../../../client/index.ts'
+import { durationText, equalBytes, shell, toHex } from '../../../../../core/base/index.ts'
+import { type HashedRoll, rollEntries } from '../../../../../core/election/index.ts'
+import { exchangeIn, groupOf, isReserveOf } from '../../../../../core/election/internal.ts'
+import {
+  applies,
+  type ElectionRecord,
+  exchangeFault,
+  isVoid,
+  provisionsOf,
+} from '../../../../../core/ledger/index.ts'
+import { OfficeError } from '../../../error.ts'
+import { EXCHANGE_FAIR_MS, EXCHANGE_VOTERS_MIN } from '../../../limits.ts'
+import { localTime } from '../../../local-time.ts'
+import { warn } from '../../../message.ts'
+import type { Reporter } from '../../../reporter.ts'
+import { count } from '../../../text.ts'
+import { heldExchanges } from '../../codes/fixed-registers.ts'
+import type { Findings } from '../findings.ts'
+import { type ExchangedRoll, exchangedRoll, type ListedExchangeOptions, rollHash } from './credentials.ts'
+
+/** A roll that a registrar wants to check or sign. */
+interface OtherRoll extends HashedRoll {
+  readonly file: string
+}
+
+/**
+ * Fails if the election has exchanges and the given roll differs from the roll that they produce. Returns
+ * false if the election has no exchanges.
+ */
+export async function requireExchanged(
+  client: Client,
+  uuid: string,
+  roll: OtherRoll,
+  options: ListedExchangeOptions,
+  reporter: Reporter,
+): Promise<boolean> {
+  const election = await client.election(uuid)
+  await requireSoundExchange(client, election.record, roll, reporter)
+  const all = await client.exchanges(election)
+  if (all.length === 0) return false
+  requireUndividedReserves(election.record, heldExchanges(all))
+  const right = await exchangedRoll(client, uuid, all, options, reporter)
+  showExchanges(right, reporter)
+  if (equalBytes(rollHash(right), roll.hash)) return true
+  const textOf = ({ credential, weight }: ExchangedRoll['entries'][number]): string =>
+    `${toHex(credential)},${weight}`
+  const known = new Set(right.entries.map(textOf))
+  const given = new Set(rollEntries(roll).map(textOf))
+  const added = [...given].filter((entry) => !known.has(entry)).length
+  const missing = [...known].filter((entry) => !given.has(entry)).length
+  throw new OfficeError(
+    'roll-differs',
+    `${roll.file} is not the roll that follows from the exchanges of election ${uuid}: ` +
+      `${added} of its voters did not come out of them, and ${missing} are missing. ` +
+      shell`Write the right one with psephos roll exchange ${uuid} --out FOLDER --home DIR`,
+  )
+}
+
+/**
+ * Fails if a reserve replaces one of several groups of a weight. Its voters could hand in keys that another
+ * group has published, and void their owners' ballots by voting on paper. Only older elections need groups.
+ */
+function requireUndividedReserves(record: ElectionRecord, held: readonly ElectionRecord[]): void {
+  if (!applies('endings', record) || provisionsOf(record).paper === false || record.roll !== undefined) return
+  for (const { draft } of held) {
+    const stated = exchangeIn(draft.questions)
+    if (stated?.isReserve && stated.groups > 1)
+      throw new OfficeError(
+        'roll-differs',
+        `the reserve ${draft.uuid} is for one of ${stated.groups} groups of the same weight, so its voters ` +
+          "could void other people's ballots. Ask the administrator for a new draft",
+      )
+  }
+}
+
+/** Whether the record is a reserve without a roll, whose voters can also vote on paper. */
+export async function isReserveWithPaper(client: Client, { draft, roll }: ElectionRecord): Promise<boolean> {
+  const stated = exchangeIn(draft.questions)
+  if (!stated?.isReserve || roll !== undefined) return false
+  return provisionsOf((await client.election(stated.election)).record).paper !== false
+}
+
+/**
+ * Whether an exchange was open for less than `EXCHANGE_FAIR_MS` and some ticket holders cast no ballot in it.
+ */
+export function isShortExchange({ draft, roll, voted }: ElectionRecord): boolean {
+  return voted < (roll?.voters ?? 0) && draft.closesAt - draft.opensAt < EXCHANGE_FAIR_MS
+}
+
+/** Notes each exchange that was open so briefly that voters might be missing from the roll. */
+export async function noteShortExchanges(client: Client, uuid: string, findings: Findings): Promise<void> {
+  const election = await client.election(uuid)
+  if (election.record.roll !== undefined) return
+  for (const { draft, roll, voted } of heldExchanges(await client.exchanges(election)).filter(
+    isShortExchange,
+  )) {
+    const line =
+      `exchange ${draft.uuid} was open only from ${localTime(draft.opensAt)} to ${localTime(draft.closesAt)}, ` +
+      `for ${durationText(draft.closesAt - draft.opensAt)}, and lacks ${count(roll!.voters - voted, 'voter')}`
+    findings.add('short-exchange', () => line)
+  }
+}
+
+/** Notes that a reserve is not needed, unless its first exchange was abandoned. If it `refuses`, also fails. */
+export async function checkReserve(
+  client: Client,
+  { draft, roll }: ElectionRecord,
+  refuses: boolean,
+  findings: Findings,
+): Promise<void> {
+  const stated = exchangeIn(draft.questions)
+  if (stated?.isReserve !== true || roll !== undefined) return
+  const election = await client.election(stated.election)
+  const first = (await client.exchanges(election)).find((one) => isReserveOf(stated, one))
+  if (isVoid(first?.read.record)) return
+  findings.add('early-reserve', (t) => t.reserveNotNeeded({ exchange: draft.uuid }))
+  if (!refuses) return
+  throw new OfficeError('not-confirmed', 'nothing was signed. Sign when the first exchange is abandoned')
+}
+
+/** Shows how many tickets and ballots each exchange has. Warns if some tickets were not exchanged. */
+function showExchanges({ exchanges }: ExchangedRoll, reporter: Reporter): void {
+  for (const { uuid, weight, tickets, ballots } of exchanges) {
+    reporter.progress(
+      `exchange ${uuid}, weight ${weight}: ${count(tickets, 'ticket')}, ${count(ballots, 'ballot')}`,
+    )
+    if (ballots < tickets)
+      warn(reporter, (t) =>
+        t.notExchanged({ missing: tickets - ballots, tickets, weight: String(weight), exchange: uuid }),
+      )
+  }
+}
+
+/**
+ * Checks the roll of an exchange. Fails if the exchange does not count for its election, or if the roll
+ * contains a ticket that belongs to another group. Warns if the group is too small to hide who votes.
+ */
+async function requireSoundExchange(
+  client: Client,
+  record: ElectionRecord,
+  roll: OtherRoll,
+  reporter: Pick<Reporter, 'warn'>,
+): Promise<void> {
+  const { uuid, questions } = record.draft
+  const stated = exchangeIn(questions)
+  if (stated === undefined) return
+  const election = await client.election(stated.election)
+  const counting = await client.exchanges(election)
+  if (!counting.some(({ read }) => read.record.draft.uuid === uuid)) {
+    const fault =
+      exchangeFault(record, election.record) ??
+      'the exchanges before it leave no place for it, or its times do not fit theirs'
+    throw new OfficeError(
+      'roll-differs',
+      `exchange ${uuid} does not count for election ${stated.election}: ${fault}. ` +
+        'Do not sign a roll for it; tell the other registrars',
+    )
+  }
+  requireOwnTickets(record, roll)
+  if (stated.groups > 1 && roll.voters < EXCHANGE_VOTERS_MIN)
+    warn(reporter, (t) => t.smallGroup({ exchange: uuid, tickets: roll.voters, groups: stated.groups }))
+}
+
+/** Fails if the roll is for an exchange and contains a ticket that belongs to another group. */
+export function requireOwnTickets(record: ElectionRecord, roll: OtherRoll): void {
+  const { uuid, questions } = record.draft
+  const stated = exchangeIn(questions)
+  if (stated === undefined) return
+  // If a ticket were in the wrong group, the ledger could not strike it off when its owner votes on paper.
+  const strays = rollEntries(roll).filter(
+    ({ credential }) => groupOf(credential, stated.groups) !== stated.group,
+  )
+  if (strays.length > 0)
+    throw new OfficeError(
+      'roll-differs',
+      `${roll.file} has tickets of another group than that of exchange ${uuid} ` +
+        `(${strays.length} of ${roll.voters}); use the roll that was made for this exchange`,
+    )
+}

@@ -1,0 +1,209 @@
+/**
+ * Computes the roll that an election's exchanges produce. No private key is needed. The module reads each
+ * exchange's archive and verifies every proof in it. The archive is authentic because a quorum has certified
+ * its last event.
+ */
+
+import type { CertifiedExchange, Client } from '../../../../../client/index.ts'
+import { equalBytes } from '../../../../../core/base/index.ts'
+import {
+  compareCredentials,
+  payloadHash,
+  publicCredentialsJson,
+  type RollEntry,
+} from '../../../../../core/election/index.ts'
+import { isReserveOf } from '../../../../../core/election/internal.ts'
+import { hasResult, isVoid } from '../../../../../core/ledger/index.ts'
+import { OfficeError } from '../../../error.ts'
+import { localTime } from '../../../local-time.ts'
+import { type Message, textOf, warn } from '../../../message.ts'
+import { auditFailure, type VerifyOptions, verifyElection } from '../../../reading/archives/verify.ts'
+import type { Reporter } from '../../../reporter.ts'
+import { count, toInteger } from '../../../text.ts'
+import { abandonedMessages, type Listed, uncountedMessages } from './lost.ts'
+import { type ExchangeView, exchangeView } from './view.ts'
+
+export interface ExchangeOptions extends Pick<VerifyOptions, 'threads'> {
+  /**
+   * Whether to go on without the voters of a failed exchange. An exchange has failed if it has no ballots, or
+   * if both it and its reserve were abandoned.
+   */
+  readonly withoutAbandoned?: boolean
+}
+
+/** Adds the people on the registrar's list of voters to the options, if that list was given. */
+export interface ListedExchangeOptions extends ExchangeOptions {
+  readonly listed?: Listed | undefined
+}
+
+/** An exchange that took place, with its public counts: tickets >= ballots >= credentials. */
+export interface HeldExchange extends ExchangeView {
+  readonly uuid: string
+  /** The number of voters on the roll of the exchange. */
+  readonly tickets: number
+  /** The number of voters who handed in a credential. */
+  readonly ballots: number
+  readonly credentials: number
+}
+
+/** The roll of an election, computed from its exchanges. */
+export interface ExchangedRoll {
+  /** The entries, sorted as in a roll. */
+  readonly entries: readonly RollEntry[]
+  readonly isWeighted: boolean
+  readonly exchanges: readonly HeldExchange[]
+}
+
+/**
+ * Computes the roll of an election from its exchanges. Fails if an exchange has no result yet, or has no
+ * ballots.
+ */
+export async function exchangedRoll(
+  client: Client,
+  uuid: string,
+  all: readonly CertifiedExchange[],
+  options: ListedExchangeOptions,
+  reporter: Reporter,
+): Promise<ExchangedRoll> {
+  const held: HeldExchange[] = []
+  const claims: Claim[] = []
+  for (const message of uncountedMessages(all, options.listed)) warn(reporter, message)
+  const wanted = heldAmong(uuid, all, options)
+  for (const message of abandonedMessages(all, options.listed))
+    warn(reporter, (t) => t.cannotVote({ abandoned: message(t) }))
+  for (const [i, exchange] of wanted.entries()) {
+    const { draft, roll } = exchange.read.record
+    const position = wanted.length === 1 ? '' : ` (${i + 1} of ${wanted.length})`
+    reporter.progress(`exchange ${draft.uuid}${position}`)
+    const { certified, audit, problem } = await verifyElection(
+      (use) => use({ client }),
+      draft.uuid,
+      options,
+      reporter,
+    )
+    const { credentials: exchanged } = audit.report
+    if (problem !== undefined) throw auditFailure(`exchange ${draft.uuid}: ${problem}`)
+    if (exchanged === undefined) throw auditFailure(`exchange ${draft.uuid} has no result`)
+    held.push({
+      uuid: draft.uuid,
+      ...exchangeView(exchange),
+      tickets: roll?.voters ?? 0,
+      ballots: certified.record.voted,
+      credentials: exchanged.length,
+    })
+    claims.push({ credentials: exchanged, weight: exchange.weight, closesAt: draft.closesAt })
+  }
+  const entries = entriesOf(claims)
+  // Skip this check if no exchange produced a credential. Its error suggests --without-abandoned, which would
+  // not help then.
+  if (entries.length > 0) requireBallots(held, options, reporter)
+  return { entries, isWeighted: all.some(({ weight }) => weight !== 1n), exchanges: held }
+}
+
+/** The credentials that came out of one exchange. */
+interface Claim {
+  readonly credentials: readonly Uint8Array[]
+  readonly weight: bigint
+  readonly closesAt: number
+}
+
+/**
+ * Joins the credentials of all exchanges into a sorted roll. A voter in a reserve exchange can copy a
+ * credential from an earlier exchange, so a credential keeps the weight from the exchange that closes first.
+ * If it got the copying voter's weight, the result could reveal the true owner's vote.
+ */
+function entriesOf(claims: readonly Claim[]): readonly RollEntry[] {
+  return claims
+    .toSorted((a, b) => a.closesAt - b.closesAt || Number(b.weight - a.weight))
+    .flatMap(({ credentials, weight }) => credentials.map((credential) => ({ credential, weight })))
+    .sort((a, b) => compareCredentials(a.credential, b.credential))
+    .filter(({ credential }, i, all) => i === 0 || !equalBytes(credential, all[i - 1]!.credential))
+}
+
+/** Fails if an exchange has tickets but no ballots, because none of its voters would get onto the roll. */
+function requireBallots(held: readonly HeldExchange[], options: ExchangeOptions, reporter: Reporter): void {
+  const messages = held
+    .filter(({ tickets, ballots }) => tickets > 0 && ballots === 0)
+    .map(
+      ({ uuid, weight, tickets }): Message =>
+        (t) =>
+          t.noBallot({ exchange: uuid, weight: String(weight), tickets }),
+    )
+  if (messages.length > 0 && options.withoutAbandoned !== true)
+    throw new OfficeError(
+      'exchange-abandoned',
+      `${inOneLine(messages)}. If they had no fair chance, the election needs a new draft; ` +
+        'otherwise go on with --without-abandoned',
+    )
+  for (const message of messages) warn(reporter, message)
+}
+
+function inOneLine(messages: readonly Message[]): string {
+  return messages.map((message) => textOf(message)).join('; ')
+}
+
+/** Returns the Belenios credentials hash of a roll. */
+export function rollHash({ entries, isWeighted }: Pick<ExchangedRoll, 'entries' | 'isWeighted'>): Uint8Array {
+  return payloadHash(publicCredentialsJson(entries, isWeighted))
+}
+
+/**
+ * Returns one tallied exchange for each weight and group: the first exchange, or its reserve if the first was
+ * abandoned.
+ */
+function heldAmong(
+  uuid: string,
+  all: readonly CertifiedExchange[],
+  { withoutAbandoned = false, listed }: ListedExchangeOptions,
+): readonly CertifiedExchange[] {
+  return all
+    .filter(({ isReserve }) => !isReserve)
+    .flatMap((first) => {
+      const reserve = all.find((other) => isReserveOf(other, first))
+      const next = isVoid(first.read.record) ? reserve : first
+      if (next !== undefined && hasResult(next.read.record)) return [next]
+      if (next !== undefined && !isVoid(next.read.record)) {
+        const { draft, phase, roll } = next.read.record
+        if (next.isReserve && roll === undefined)
+          throw new OfficeError(
+            'not-tallied',
+            `the roll of election ${uuid} is not known yet: the reserve ${draft.uuid} has no roll. Sign ` +
+              `its roll if it has voters; otherwise repeat the command after ${localTime(draft.opensAt)}`,
+          )
+        throw new OfficeError(
+          'not-tallied',
+          `the roll of election ${uuid} is not known yet: exchange ${draft.uuid} is in phase ${phase}, ` +
+            `and takes ballots until ${localTime(draft.closesAt)}. ` +
+            'Repeat the command when its trustees have decrypted it',
+        )
+      }
+      if (withoutAbandoned) return []
+      throw new OfficeError(
+        'exchange-abandoned',
+        `${inOneLine(abandonedMessages(all, listed))}. If none of these voters logged in, go on with ` +
+          '--without-abandoned; otherwise they cannot vote, and the election needs a new draft ' +
+          '(psephos election withdraw, then psephos election copy)',
+      )
+    })
+}
+
+/** Formats the numbers of eligible people, tickets, ballots and credentials, joined by ">=". */
+export function sizesText({ exchanges, entries }: ExchangedRoll, eligible?: number): string {
+  const sum = (of: 'tickets' | 'ballots'): number => exchanges.reduce((all, one) => all + one[of], 0)
+  const steps = [
+    ...(eligible === undefined ? [] : [`${eligible} eligible`]),
+    count(sum('tickets'), 'ticket'),
+    count(sum('ballots'), 'ballot'),
+    count(entries.length, 'credential'),
+  ]
+  return steps.join(' >= ')
+}
+
+/** Returns the numbers of people, tickets, ballots and credentials for the output of `--json`. */
+export function sizesView(
+  { exchanges, entries }: ExchangedRoll,
+  eligible?: number,
+): Readonly<Record<string, unknown>> {
+  const totalWeight = toInteger(entries.reduce((sum, { weight }) => sum + weight, 0n))
+  return { ...(eligible !== undefined && { eligible }), exchanges, credentials: entries.length, totalWeight }
+}

@@ -1,0 +1,313 @@
+/**
+ * Checks that no person has tickets in two groups, by comparing the ticket holders of one exchange with those
+ * of the election's other exchanges. An exchange and its reserve count as one group.
+ *
+ * The ticket holders of another exchange come from its register, if the registrar supplies it. They can also
+ * come from notes that were saved when this registrar signed that exchange's roll. The notes are in the
+ * folder `KEY.people`, where KEY is the path to the registrar's key:
+ * - For each signed roll, one file lists an HMAC of each person, keyed with the registrar's private key. A
+ *   second file lists the tickets, and a third an HMAC of each name, in the order of the first.
+ * - The file `compared` has a line for each set of rolls that this registrar compared without finding a
+ *   person twice.
+ *
+ * An exchange counts as compared only once its roll is accepted, because until then the roll can still be
+ * replaced.
+ */
+import { createHmac } from 'node:crypto'
+import { join } from 'node:path'
+import type { CertifiedExchange, Client } from '../../../../../client/index.ts'
+import { equalBytes, toHex } from '../../../../../core/base/index.ts'
+import { compareCredentials, type RollEntry } from '../../../../../core/election/index.ts'
+import { type Exchange, exchangeIn, groupOf, isReserveOf } from '../../../../../core/election/internal.ts'
+import { type ElectionRecord, hasResult, isVoid } from '../../../../../core/ledger/index.ts'
+import { exists } from '../../../../../node/home/home.ts'
+import { OfficeError } from '../../../error.ts'
+import { makePrivateDirectory, readText, replaceFile } from '../../../files.ts'
+import { ROLL_BYTES_MAX } from '../../../limits.ts'
+import { warn } from '../../../message.ts'
+import type { SigningKey } from '../../../offices.ts'
+import { byReadings, type Person, personKey } from '../../../reading/voters/directory.ts'
+import type { Voter } from '../../../reading/voters/voter-list.ts'
+import type { Reporter } from '../../../reporter.ts'
+import { comparePeople, finderOf, labelOf, quotedNames } from '../../codes/compare.ts'
+import { canNote } from '../../codes/fixed-registers.ts'
+import type { Registered } from '../../codes/register.ts'
+import { rollHash } from './credentials.ts'
+
+/** The registrar who is signing a roll. `key` is the path of the private key. */
+export interface Signer {
+  readonly key: string
+  readonly signingKey: SigningKey
+}
+
+/** The people on the registrar's list of voters who have a ticket for an exchange. */
+export interface Holders {
+  readonly uuid: string
+  /** The hash of the exchange's roll. */
+  readonly hash: Uint8Array
+  readonly exchange: Exchange
+  readonly people: readonly Voter[]
+  /** The tickets of the roll in hexadecimal. */
+  readonly tickets: readonly string[]
+}
+
+type Register = readonly Registered[]
+
+/**
+ * Given an exchange, returns the other exchanges of the same election. Returns an empty list if the record is
+ * not an exchange.
+ */
+export async function otherExchanges(
+  client: Client,
+  { draft }: ElectionRecord,
+): Promise<readonly CertifiedExchange[]> {
+  const stated = exchangeIn(draft.questions)
+  if (stated === undefined) return []
+  const all = await client.exchanges(await client.election(stated.election))
+  return all.filter(({ read }) => read.record.draft.uuid !== draft.uuid)
+}
+
+/**
+ * Returns the hash of the accepted roll. If no roll is accepted yet, returns the hashes of all rolls that
+ * could still be accepted.
+ */
+export function hashesOf({ roll, rolls }: ElectionRecord): readonly Uint8Array[] {
+  return (roll === undefined ? rolls : [roll]).map(({ hash }) => hash)
+}
+
+/** Returns the roll that has exactly the tickets of a register. */
+export function rollOfRegister(register: Register): { entries: readonly RollEntry[]; hash: Uint8Array } {
+  const tickets = register.map((person) => person.credentialOf()).sort(compareCredentials)
+  const entries = tickets.map((credential) => ({ credential, weight: 1n }))
+  return { entries, hash: rollHash({ entries, isWeighted: false }) }
+}
+
+/** Whether the exchange has an accepted roll, or this registrar has signed the roll with this `hash`. */
+function isVouched({ roll, rolls }: ElectionRecord, hash: Uint8Array, signer: Signer | undefined): boolean {
+  const isOwn = (key: Uint8Array): boolean =>
+    signer !== undefined && equalBytes(key, signer.signingKey.publicKey)
+  return roll !== undefined || rolls.some((one) => equalBytes(one.hash, hash) && one.signers.some(isOwn))
+}
+
+/**
+ * Sorts registers by the roll that they belong to. `own` holds the registers of this roll, and `given` holds
+ * the ticket holders from the registers of other exchanges.
+ *
+ * A register belongs to another exchange if it has exactly the tickets on that exchange's roll. Such a match
+ * can mislead, because a single registrar can publish a copy of any roll in another exchange. A match with
+ * such a copy is ignored, and {@link requireOneGroupEach} then warns that the other exchange was not
+ * compared.
+ */
+export function splitRegisters(
+  registers: readonly Register[],
+  ownHash: Uint8Array,
+  others: readonly CertifiedExchange[],
+  list: readonly Voter[],
+  signer?: Signer,
+): { readonly own: readonly Register[]; readonly given: readonly Holders[] } {
+  if (others.length === 0 || registers.length === 1) return { own: registers, given: [] }
+  const own: Register[] = []
+  const given: Holders[] = []
+  const find = finderOf(list)
+  for (const register of registers) {
+    const { entries, hash } = rollOfRegister(register)
+    const tickets = entries.map(({ credential }) => credential)
+    const owners = others.filter(({ read }) => hashesOf(read.record).some((one) => equalBytes(one, hash)))
+    if (owners.length === 0 || equalBytes(hash, ownHash)) own.push(register)
+    const hasWeight = ({ weight }: Exchange): boolean => register.every((one) => find(one)?.weight === weight)
+    const isCopy = (exchange: Exchange): boolean =>
+      equalBytes(hash, ownHash) ||
+      tickets.some((ticket) => groupOf(ticket, exchange.groups) !== exchange.group) ||
+      (!hasWeight(exchange) && owners.some(hasWeight))
+    for (const exchange of owners) {
+      if (!isVouched(exchange.read.record, hash, signer) && isCopy(exchange)) continue
+      const { voters: people } = comparePeople(entries, register, list, exchange)
+      given.push({
+        uuid: exchange.read.record.draft.uuid,
+        hash,
+        exchange,
+        people,
+        tickets: tickets.map(toHex),
+      })
+    }
+  }
+  return { own, given }
+}
+
+const groupKey = ({ weight, group }: Exchange): string => `${weight} ${group}`
+
+const rollName = (uuid: string, hash: Uint8Array): string => `${uuid}-${toHex(hash)}`
+
+function notePath({ key }: Signer, uuid: string, hash: Uint8Array): string {
+  return join(`${key}.people`, rollName(uuid, hash))
+}
+
+/** Whether the exchange has an accepted roll whose `rollName` is in `names`. */
+function isAmong({ read: { record } }: CertifiedExchange, names: readonly string[]): boolean {
+  return record.roll !== undefined && names.includes(rollName(record.draft.uuid, record.roll.hash))
+}
+
+const comparedPath = (key: string): string => join(`${key}.people`, 'compared')
+
+async function linesOf(path: string): Promise<readonly string[]> {
+  return (await exists(path)) ? (await readText(path, ROLL_BYTES_MAX)).split('\n') : []
+}
+
+function markOf({ signingKey }: Signer, { election }: Exchange, voter: Person): string {
+  const text = `psephos/ticket-holder\n${election}\n${personKey(voter)}`
+  return createHmac('sha256', signingKey.privateKey).update(text).digest().toString('base64url', 0, 15)
+}
+
+/**
+ * Saves notes about this roll's ticket holders, and the names of the `compared` rolls, beside the registrar's
+ * key. Does nothing if the key's folder is read-only.
+ */
+export async function noteHolders(
+  signer: Signer,
+  { uuid, hash, exchange, people, tickets }: Holders,
+  compared: readonly string[],
+): Promise<void> {
+  if (!(await canNote(signer.key))) return
+  await makePrivateDirectory(`${signer.key}.people`)
+  const names = new Map(people.map((voter) => [markOf(signer, exchange, voter), voter.name]))
+  const marks = [...names.keys()].sort()
+  const nameMarks = marks.map((mark) => markOf(signer, exchange, { name: names.get(mark)! }))
+  await replaceFile(`${notePath(signer, uuid, hash)}.names`, nameMarks.join('\n'), 0o600)
+  await replaceFile(notePath(signer, uuid, hash), marks.join('\n'), 0o600)
+  await replaceFile(`${notePath(signer, uuid, hash)}.tickets`, tickets.join('\n'), 0o600)
+  if (compared.length < 2) return
+  const lines = new Set([...(await linesOf(comparedPath(signer.key))), compared.join(' ')])
+  await replaceFile(comparedPath(signer.key), [...lines].join('\n'), 0o600)
+}
+
+/**
+ * Reads the ticket holders of these exchanges from the registrar's saved notes. `isWhole` is false if a
+ * holder in the notes is no longer on the list of voters. A correction can have changed that holder's number
+ * or address, so a namesake among the `own` holders is then taken for the same person, as at the desk.
+ */
+async function notedHolders(
+  signer: Signer,
+  others: readonly CertifiedExchange[],
+  list: readonly Voter[],
+  own: readonly Voter[],
+): Promise<readonly (Holders & { readonly isWhole: boolean })[]> {
+  const noted = []
+  let voters: ReadonlyMap<string, Voter> | undefined
+  for (const exchange of others)
+    for (const hash of hashesOf(exchange.read.record)) {
+      const { uuid } = exchange.read.record.draft
+      const path = notePath(signer, uuid, hash)
+      if (!(await exists(path))) continue
+      voters ??= byReadings(list, (voter) => markOf(signer, exchange, voter))
+      const marks = (await readText(path, ROLL_BYTES_MAX)).split('\n')
+      const people = marks.flatMap((mark) => voters?.get(mark) ?? [])
+      const lost = new Set((await linesOf(`${path}.names`)).filter((_, i) => !voters?.has(marks[i]!)))
+      const changed = own.filter(({ name }) => lost.size > 0 && lost.has(markOf(signer, exchange, { name })))
+      const [tickets, isWhole] = [await linesOf(`${path}.tickets`), people.length === marks.length]
+      noted.push({ uuid, hash, exchange, people: [...people, ...changed], tickets, isWhole })
+    }
+  return noted
+}
+
+/** The data needed to compare a roll's ticket holders with those of other groups. */
+export interface OtherGroups {
+  readonly others: readonly CertifiedExchange[]
+  /** The ticket holders of other exchanges, from the registers that the registrar supplied. */
+  readonly given: readonly Holders[]
+  readonly list: readonly Voter[]
+  readonly signer: Signer | undefined
+  /** If true, a person in two groups causes a warning instead of an error. */
+  readonly despiteExchange: boolean
+}
+
+/**
+ * Fails if a person or a ticket is in two groups. Warns about each exchange whose ticket holders could not be
+ * compared. Returns the names of the compared rolls, or an empty list if a duplicate was found and
+ * `despiteExchange` is set.
+ */
+export async function requireOneGroupEach(
+  own: Holders,
+  { others, given, list, signer, despiteExchange }: OtherGroups,
+  reporter: Pick<Reporter, 'warn'>,
+): Promise<readonly string[]> {
+  const isUnused = (one: CertifiedExchange): boolean =>
+    isVoid(one.read.record) || others.some((first) => isReserveOf(one, first) && hasResult(first.read.record))
+  const rivals = others.filter((one) => groupKey(one) !== groupKey(own.exchange) && !isUnused(one))
+  const uuids = rivals.map(({ read }) => read.record.draft.uuid)
+  const noted = signer === undefined ? [] : await notedHolders(signer, rivals, list, own.people)
+  const whole = [own, ...given.filter(({ uuid }) => uuids.includes(uuid))]
+  const twice = twiceText([...whole, ...noted]) ?? sharedText([...whole, ...noted])
+  if (twice !== undefined && !despiteExchange)
+    throw new OfficeError(
+      'people-differ',
+      `${twice}. Do not sign; call the registrar who made the rolls. ` +
+        'If you are replacing the rolls of all exchanges, add --despite-exchange',
+    )
+  if (twice !== undefined) reporter.warn(`${twice}.`)
+  whole.push(...noted.filter(({ isWhole }) => isWhole))
+  const compared = whole.map(({ uuid, hash }) => rollName(uuid, hash))
+  const unknown = rivals.filter((one) => !isAmong(one, compared)).map(({ read }) => read.record.draft.uuid)
+  if (unknown.length > 0)
+    warn(reporter, (t) => t.otherExchanges({ count: unknown.length, exchanges: quotedNames(unknown) }))
+  return twice === undefined ? compared : []
+}
+
+/**
+ * Warns if the registrar is signing an election's roll without having compared the ticket holders of all its
+ * exchanges.
+ */
+export async function warnOfUncomparedGroups(
+  client: Client,
+  uuid: string,
+  key: string,
+  reporter: Pick<Reporter, 'warn'>,
+): Promise<void> {
+  const all = await client.exchanges(await client.election(uuid))
+  const held = all.filter(({ read }) => hasResult(read.record))
+  if (new Set(held.map(groupKey)).size < 2) return
+  const lines = await linesOf(comparedPath(key))
+  if (lines.some((line) => held.every((one) => isAmong(one, line.split(' '))))) return
+  const uuids = held.map(({ read }) => read.record.draft.uuid)
+  warn(reporter, (t) => t.uncomparedGroups({ exchanges: quotedNames(uuids), first: uuids[0] ?? '' }))
+}
+
+/** Returns a message that names the people who have tickets in two groups; undefined if there are none. */
+function twiceText(all: readonly Holders[]): string | undefined {
+  const first = new Map<string, Holders>()
+  const names = new Set<string>()
+  const uuids = new Set<string>()
+  for (const holders of all)
+    for (const voter of holders.people) {
+      const key = personKey(voter)
+      const earlier = first.get(key) ?? holders
+      first.set(key, earlier)
+      if (groupKey(earlier.exchange) === groupKey(holders.exchange)) continue
+      names.add(labelOf(voter))
+      uuids.add(earlier.uuid).add(holders.uuid)
+    }
+  if (names.size === 0) return undefined
+  return (
+    `${names.size} people have tickets in more than one of the exchanges ${quotedNames([...uuids])}, ` +
+    `so they could vote twice: ${quotedNames([...names])}`
+  )
+}
+
+/**
+ * Returns a message that names a ticket that is in two groups; undefined if there is none. Striking off such
+ * a ticket would affect the voter in the first group, even if the registrars meant the voter in the second
+ * group.
+ */
+function sharedText(all: readonly Holders[]): string | undefined {
+  const first = new Map<string, Holders>()
+  for (const holders of all)
+    for (const ticket of holders.tickets) {
+      const earlier = first.get(ticket) ?? holders
+      first.set(ticket, earlier)
+      if (groupKey(earlier.exchange) !== groupKey(holders.exchange))
+        return (
+          `the ticket ${ticket} is on the rolls of the exchanges ` +
+          `${quotedNames([earlier.uuid, holders.uuid])}, so one voter could be struck off in another's place`
+        )
+    }
+  return undefined
+}

@@ -1,0 +1,62 @@
+/**
+ * Builds warnings about voters who cannot get onto the roll because their exchange is missing or was
+ * abandoned.
+ */
+import type { CertifiedExchange } from '../../../../../client/index.ts'
+import { isReserveOf } from '../../../../../core/election/internal.ts'
+import { isVoid } from '../../../../../core/ledger/index.ts'
+import type { Message } from '../../../message.ts'
+import { groupsWithoutExchange, weightsWithoutExchange } from './weights.ts'
+
+/** The people on a registrar's own list of voters. */
+export type Listed = readonly { readonly weight: bigint }[]
+
+/** Describes each group whose exchange and reserve were both abandoned. */
+export function abandonedMessages(all: readonly CertifiedExchange[], listed?: Listed): readonly Message[] {
+  return all.flatMap((first): Message | [] => {
+    if (first.isReserve) return []
+    const reserve = all.find((other) => isReserveOf(other, first))?.read.record
+    const records = [first.read.record, ...(reserve ? [reserve] : [])]
+    if (records.some((one) => !isVoid(one))) return []
+    const { draft, reason = 'no reason is given' } = first.read.record
+    const tickets = records.flatMap(({ roll }) => roll?.voters ?? [])
+    return (t) =>
+      t.abandoned({
+        exchange: draft.uuid,
+        reason,
+        hasReserve: reserve !== undefined,
+        reserve: reserve?.draft.uuid ?? '',
+        weight: String(first.weight),
+        group: first.group + 1,
+        groups: first.groups,
+        hasRoll: tickets.length > 0,
+        tickets: Math.max(0, ...tickets),
+        listed: peopleOf(first.weight, listed)(t),
+      })
+  })
+}
+
+/** Describes the voters whose weight or group has no valid exchange. */
+export function uncountedMessages(all: readonly CertifiedExchange[], listed?: Listed): readonly Message[] {
+  const values = (weight: bigint, t: Parameters<Message>[0]) => ({
+    weight: String(weight),
+    listed: peopleOf(weight, listed)(t),
+  })
+  return [
+    ...weightsWithoutExchange(all, listed ?? []).map(
+      (weight): Message =>
+        (t) =>
+          t.weightWithoutExchange(values(weight, t)),
+    ),
+    ...groupsWithoutExchange(all).map(
+      ({ weight, groups, missing }): Message =>
+        (t) =>
+          t.groupsWithoutExchange({ ...values(weight, t), groups, missing }),
+    ),
+  ]
+}
+
+function peopleOf(weight: bigint, listed: Listed | undefined): Message {
+  return (t) =>
+    listed === undefined ? '' : t.listed({ people: listed.filter((one) => one.weight === weight).length })
+}

@@ -1,0 +1,78 @@
+/** Writes the roll that an election's exchanges produce. */
+
+import type { Client } from '../../../../../client/index.ts'
+import { OfficeError } from '../../../error.ts'
+import { atScale, statedScale } from '../../../reading/voters/scale.ts'
+import type { VotersFile } from '../../../reading/voters/voters-in.ts'
+import type { Reporter } from '../../../reporter.ts'
+import { writeRoll } from '../../codes/credentials.ts'
+import { type ExchangedRoll, type ExchangeOptions, exchangedRoll, rollHash } from './credentials.ts'
+
+export interface ExchangeRollOptions extends ExchangeOptions {
+  /** The directory for roll.json. */
+  readonly out: string
+  /**
+   * The list of voters. The number of people on it, in total and for each weight, is compared
+   * with the number of tickets.
+   */
+  readonly list?: VotersFile | undefined
+}
+
+export interface WrittenRoll extends ExchangedRoll {
+  readonly file: string
+  readonly hash: Uint8Array
+  /** The number of people on the list of voters. */
+  readonly eligible?: number
+}
+
+/** Computes the roll of an election from its exchanges, and writes it into a new file. */
+export async function writeExchangedRoll(
+  client: Client,
+  uuid: string,
+  options: ExchangeRollOptions,
+  reporter: Reporter,
+): Promise<WrittenRoll> {
+  const election = await client.election(uuid)
+  const scale = statedScale(election.record) ?? 1n
+  const list = options.list && { ...options.list, voters: atScale(options.list.voters, scale) }
+  const all = await client.exchanges(election)
+  if (all.length === 0)
+    throw new OfficeError(
+      'no-exchange',
+      `election ${uuid} was drafted without an exchange; ` +
+        'its roll is that of psephos credentials generate, or of the voters who logged in',
+    )
+  const roll = await exchangedRoll(client, uuid, all, { ...options, listed: list?.voters }, reporter)
+  const eligible = list?.voters.length
+  const excess = list && excessOver(list.voters, roll)
+  if (excess !== undefined)
+    throw new OfficeError(
+      'roll-differs',
+      `${excess.tickets} were exchanged, but ${list!.path} has only ${excess.people}; ` +
+        'somebody has added voters. Compare the rolls of the exchanges with the list, and do not sign',
+    )
+  if (roll.entries.length === 0)
+    throw new OfficeError('roll-empty', 'nobody handed in a credential, so nobody could vote')
+  const file = await writeRoll(options.out, roll.entries, roll.isWeighted, scale)
+  return { ...roll, file, hash: rollHash(roll), ...(eligible !== undefined && { eligible }) }
+}
+
+/**
+ * Checks whether there are more tickets than people on the list of voters, in total or for any one weight. If
+ * so, returns both counts as text. If not, the roll's total weight cannot exceed the list's total weight.
+ */
+function excessOver(
+  voters: readonly { readonly weight: bigint }[],
+  { exchanges }: ExchangedRoll,
+): { readonly tickets: string; readonly people: string } | undefined {
+  const ticketsIn = (some: typeof exchanges): number => some.reduce((sum, one) => sum + one.tickets, 0)
+  if (ticketsIn(exchanges) > voters.length)
+    return { tickets: `${ticketsIn(exchanges)} tickets`, people: `${voters.length} people` }
+  for (const weight of new Set(exchanges.map((one) => one.weight))) {
+    const tickets = ticketsIn(exchanges.filter((one) => one.weight === weight))
+    const people = voters.filter((one) => one.weight === BigInt(weight)).length
+    if (tickets > people)
+      return { tickets: `${tickets} tickets of weight ${weight}`, people: `${people} people of this weight` }
+  }
+  return undefined
+}

@@ -1,0 +1,44 @@
+/** Finds the weights and groups of voters for which an election has no exchange. */
+
+import { votesText } from '../../../../../client/format/index.ts'
+import type { Exchange } from '../../../../../core/election/internal.ts'
+import { atScale, scaleOf } from '../../../reading/voters/scale.ts'
+import type { Voter } from '../../../reading/voters/voter-list.ts'
+
+/**
+ * Returns the voters' weights that have no exchange, smallest first. Returns an empty list if the election
+ * has no exchanges at all.
+ */
+export function weightsWithoutExchange(
+  exchanges: readonly Pick<Exchange, 'weight'>[],
+  voters: readonly { readonly weight: bigint }[],
+): readonly bigint[] {
+  if (exchanges.length === 0) return []
+  const known = new Set(exchanges.map(({ weight }) => weight))
+  return [...new Set(voters.map(({ weight }) => weight))]
+    .filter((weight) => !known.has(weight))
+    .sort((a, b) => (a < b ? -1 : 1))
+}
+
+/** Names the numbers of votes that have no exchange, for a list in any scale. `scale` is the election's. */
+export function votesWithoutExchange(
+  exchanges: readonly Pick<Exchange, 'weight'>[],
+  voters: readonly Voter[],
+  scale = 1n,
+): readonly string[] {
+  const offered = exchanges.map(({ weight }) => ({ weight, weightScale: scale }))
+  const common = scaleOf([...offered, ...voters])
+  return weightsWithoutExchange(atScale(offered, common), atScale(voters, common)).map((weight) =>
+    votesText(weight, common),
+  )
+}
+
+/** Returns each weight for which some groups have no exchange. `missing` is the number of such groups. */
+export function groupsWithoutExchange(
+  exchanges: readonly Exchange[],
+): readonly { readonly weight: bigint; readonly groups: number; readonly missing: number }[] {
+  return [...new Map(exchanges.map((one) => [one.weight, one.groups]))].flatMap(([weight, groups]) => {
+    const missing = groups - exchanges.filter((one) => one.weight === weight && !one.isReserve).length
+    return missing > 0 ? [{ weight, groups, missing }] : []
+  })
+}

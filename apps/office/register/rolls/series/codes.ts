@@ -1,0 +1,89 @@
+/**
+ * Makes one set of voting codes for several ballot papers. The directory is that of an ordinary election
+ * whose uuid is the series' id, so letters and e-mails need nothing else. Its own roll is never published. It
+ * also has `registers.zip`, and an ordinary directory for each paper, named by the paper's uuid.
+ */
+import { join } from 'node:path'
+import { memberUuids } from '../../../../../core/ledger/index.ts'
+import { OfficeError } from '../../../error.ts'
+import { readText } from '../../../files.ts'
+import { ROLL_BYTES_MAX } from '../../../limits.ts'
+import { loadPapers, type PapersPlan } from '../../../reading/chain/papers.ts'
+import type { Reporter } from '../../../reporter.ts'
+import {
+  type CredentialsOptions,
+  type IssuedFiles,
+  issueWithProgress,
+  linksFor,
+  sparesFor,
+  type VoterTable,
+  writeCodeSet,
+} from '../../codes/credentials.ts'
+import { pointsFor } from '../../codes/issue.ts'
+import { warnOfWeights } from '../../codes/roll.ts'
+import { isRollOf } from '../../codes/roll-forms.ts'
+import { requireAllotment } from './allot.ts'
+import { packRegisters, REGISTERS_FILE, type RollFiles } from './registers.ts'
+
+export interface PapersCodes extends IssuedFiles {
+  readonly voters: number
+  readonly totalWeight: bigint
+  /** The path of `registers.zip`, which takes the place of a roll. */
+  readonly roll: string
+  readonly papers: readonly { readonly election: string; readonly name: string; readonly voters: number }[]
+}
+
+/** Writes a code for each voter and a roll for each paper. */
+export async function generatePapers(
+  { id, series, spares: allowed, returnCodes = false }: PapersPlan,
+  table: VoterTable,
+  options: CredentialsOptions,
+  reporter: Reporter,
+): Promise<PapersCodes> {
+  const { out } = options
+  const writing = { ...options, returnCodes, linkOf: linksFor(options) }
+  const places = requireAllotment(series, table)
+  const spares = sparesFor(table.voters, options.spares ?? allowed, reporter)
+  const lines = [...table.voters, ...spares]
+  const made = await issueWithProgress(id, lines, reporter)
+  const { roll, ...issued } = await writeCodeSet(out, { ...table, voters: lines }, made, writing)
+  const files = new Map<string, RollFiles>([[id, { roll, register: issued.register }]])
+  const uuids = memberUuids(id, series)
+  for (const [i, election] of uuids.entries()) {
+    const directory = join(out, election)
+    const voters = places[i]!.map((place) => table.voters[place]!)
+    const codes = places[i]!.map((place) => made.credentials[place]!)
+    const own = pointsFor(election, [...codes, ...made.credentials.slice(table.voters.length)])
+    const paper = { ...table, voters: [...voters, ...spares] }
+    const { roll, register } = await writeCodeSet(directory, paper, own, {
+      ...writing,
+      election,
+      listOnly: true,
+    })
+    files.set(election, { roll, register })
+    warnOfWeights(voters, reporter)
+  }
+  const registers = join(out, REGISTERS_FILE)
+  await packRegisters(registers, files)
+  const papers = uuids.map((election, i) => ({
+    election,
+    name: series.papers[i]!,
+    voters: places[i]!.length,
+  }))
+  const totalWeight = table.voters.reduce((sum, { weight }) => sum + weight, 0n)
+  return { ...issued, voters: table.voters.length, totalWeight, roll: registers, papers }
+}
+
+/** Fails if the saved output of `election show` says that a paper has accepted a roll of other codes. */
+export async function requireAcceptedCodes(directory: string, shown: string): Promise<void> {
+  const papers = await loadPapers(shown)
+  for (const uuid of papers ? memberUuids(papers.id, papers.series) : []) {
+    const [file, accepted] = [join(directory, uuid, 'roll.json'), papers?.rolls.get(uuid)]
+    if (accepted !== undefined && !isRollOf(await readText(file, ROLL_BYTES_MAX), accepted))
+      throw new OfficeError(
+        'roll-differs',
+        `${file}: this ballot paper has accepted another roll, so these codes cannot vote on it. ` +
+          `Print the letters from the directory whose ${REGISTERS_FILE} was published`,
+      )
+  }
+}

@@ -1,0 +1,46 @@
+/** Pairs each ballot paper with its register. */
+import type { CertifiedElection, Client } from '../../../../../client/index.ts'
+import { shell } from '../../../../../core/base/index.ts'
+import { isVoid } from '../../../../../core/ledger/index.ts'
+import { usageError } from '../../../error.ts'
+import { fetchPapers } from '../../../reading/chain/papers.ts'
+import { oneLine } from '../../../text.ts'
+import { readRegisterFile } from '../../codes/register.ts'
+import type { Registers } from '../../codes/spares/added.ts'
+import { REGISTERS_FILE, withRegisters } from './registers.ts'
+
+/** A paper, with the path of its register. */
+export interface RegisteredPaper {
+  readonly read: CertifiedElection
+  readonly register: string
+}
+
+/** The credentials in the register of all voters only identify people, and are on no roll. */
+export type PapersRegisters = Registers<RegisteredPaper>
+
+/** Runs `use` with the registers in these files: a `registers.zip`, then those of corrected papers. */
+export async function withPapersRegisters<T>(
+  client: Client,
+  id: string,
+  [packed, ...loose]: readonly string[],
+  use: (registers: PapersRegisters, registered: (read: CertifiedElection) => RegisteredPaper) => Promise<T>,
+): Promise<T> {
+  if (packed === undefined)
+    throw usageError(`${id} has several ballot papers; add ${shell`--register ${REGISTERS_FILE}`}`)
+  const certified = await fetchPapers(client, id)
+  const ofCopies = new Map<string | undefined, string>()
+  for (const file of loose) ofCopies.set((await readRegisterFile('', file)).proven()?.uuid, file)
+  return withRegisters(packed, certified, (files) => {
+    const live = certified.papers.filter(({ record }) => !isVoid(record))
+    const registered = (read: CertifiedElection): RegisteredPaper => {
+      const { uuid, name } = read.record.draft
+      const register = files.get(uuid)?.register ?? ofCopies.get(uuid)
+      if (register !== undefined) return { read, register }
+      throw usageError(
+        `"${oneLine(name)}" was corrected; after ${packed}, also give the register of its copy ${uuid}`,
+      )
+    }
+    const [papers, cancelled] = [live.map(registered), certified.cancelled.map(registered)]
+    return use({ all: files.get(id)!.register, origin: packed, papers, cancelled }, registered)
+  })
+}

@@ -1,0 +1,85 @@
+/**
+ * Packs and unpacks `registers.zip`, the one file that the maker of a series' codes hands to the other
+ * registrars. It has `roll.json` and the register of the series and of each paper, in a folder for each uuid.
+ */
+
+import { createReadStream } from 'node:fs'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { basename, join } from 'node:path'
+import { unzipSync } from 'fflate'
+import { memberUuids } from '../../../../../core/ledger/index.ts'
+import { OfficeError } from '../../../error.ts'
+import { readInput, unwritable, writeNewFileOf } from '../../../files.ts'
+import { REGISTERS_BYTES_MAX } from '../../../limits.ts'
+import type { PapersPlan } from '../../../reading/chain/papers.ts'
+import { zipOf } from '../../../zip.ts'
+
+export const REGISTERS_FILE = 'registers.zip'
+
+/** The paths of a roll and of its register. */
+export interface RollFiles {
+  readonly roll: string
+  readonly register: string
+}
+
+/** The files of a series and of its papers, by uuid. */
+export type SeriesFiles = ReadonlyMap<string, RollFiles>
+
+export async function packRegisters(path: string, files: SeriesFiles): Promise<void> {
+  function* parts(): Parameters<typeof zipOf>[0] {
+    for (const [uuid, { roll, register }] of files)
+      for (const file of [roll, register])
+        yield { name: `${uuid}/${basename(file)}`, content: createReadStream(file) }
+  }
+  await writeNewFileOf(path, zipOf(parts()), 0o600)
+}
+
+/** Unpacks the file into a private temporary directory, which is deleted when `use` ends. */
+export async function withRegisters<T>(
+  path: string,
+  { id, series }: PapersPlan,
+  use: (files: SeriesFiles) => Promise<T>,
+): Promise<T> {
+  const parts = unpack(await readInput(path, REGISTERS_BYTES_MAX))
+  const directory = await mkdtemp(join(tmpdir(), 'psephos-')).catch(unwritable(tmpdir()))
+  // The names in the zip are only looked up, so its maker cannot choose where a file is written.
+  const extract = async (uuid: string, ...names: readonly string[]): Promise<string> => {
+    const name = names.find((one) => Object.hasOwn(parts, `${uuid}/${one}`))
+    if (name === undefined)
+      throw new OfficeError(
+        'register-unfit',
+        `${path} does not have the rolls and registers of the ballot papers ${id}. ` +
+          `Give the file ${REGISTERS_FILE} as it was made with their codes`,
+      )
+    const file = join(directory, `${uuid}-${name}`)
+    await writeFile(file, parts[`${uuid}/${name}`]!, { mode: 0o600 }).catch(unwritable(file))
+    return file
+  }
+  try {
+    const files = new Map<string, RollFiles>()
+    for (const uuid of [id, ...memberUuids(id, series)])
+      files.set(uuid, {
+        roll: await extract(uuid, 'roll.json'),
+        register: await extract(uuid, 'register.csv', 'register.xlsx'),
+      })
+    return await use(files)
+  } finally {
+    await rm(directory, { recursive: true, force: true })
+  }
+}
+
+/** Returns the files of a zip that are not compressed; none if it is damaged. They fit into its size. */
+function unpack(bytes: Uint8Array): Readonly<Record<string, Uint8Array>> {
+  let total = 0
+  try {
+    return unzipSync(bytes, {
+      filter: ({ compression, size }) => {
+        total += size
+        return compression === 0 && total <= bytes.length
+      },
+    })
+  } catch {
+    return {}
+  }
+}

@@ -1,0 +1,216 @@
+/**
+ * Makes the letters for an election with exchanges. Each voter's letter has a ticket for one exchange, whose
+ * weight must equal the voter's number of votes. If several exchanges have that weight, each serves its own
+ * group of voters, and one is chosen at random. The ledger derives a ticket's group from its hash
+ * (`groupOf`), so tickets are generated until one belongs to the chosen exchange's group. The same letter is
+ * also valid for the reserve exchange.
+ *
+ * Each exchange gets a directory named after its uuid. The directory has the files that `generateCredentials`
+ * writes, plus `exchange.json`, which is used to print the letters. A reserve exchange's directory has only
+ * the roll. The reserve exchange's register is `reserve-register.csv` in the first exchange's directory.
+ */
+import { join } from 'node:path'
+import * as z from 'zod'
+import { votesText } from '../../../../client/format/index.ts'
+import { bigEndian, fromJson, listText, utf8 } from '../../../../core/base/index.ts'
+import { isUuid, type RollEntry } from '../../../../core/election/index.ts'
+import { exchangeQuestion, isReserveOf } from '../../../../core/election/internal.ts'
+import { systemRandom } from '../../../../node/random.ts'
+import { interrupted, OfficeError, usageError } from '../../error.ts'
+import { readText, writeNewFile } from '../../files.ts'
+import { DRAFT_BYTES_MAX } from '../../limits.ts'
+import { listAtScale } from '../../reading/voters/scale.ts'
+import type { VoterList } from '../../reading/voters/voter-list.ts'
+import { type Reporter, slowProgress } from '../../reporter.ts'
+import {
+  type CredentialsOptions,
+  entriesOf,
+  type IssuedFiles,
+  linksFor,
+  tableOf,
+  writeIssued,
+  writeRoll,
+} from '../codes/credentials.ts'
+import { issueOnThreads, type NewCredentials, pointsFor } from '../codes/issue.ts'
+import { weightsWithoutExchange } from './exchange/weights.ts'
+
+export type TicketsOptions = Omit<CredentialsOptions, 'election' | 'reserve' | 'listOnly'> & {
+  /** The uuids of exchanges that are full. No letters are made for their groups. */
+  readonly skip?: readonly string[]
+}
+
+const LISTED = z.object({
+  uuid: z.string().refine(isUuid),
+  weight: z.int().min(1).transform(BigInt),
+  group: z.int(),
+  groups: z.int().min(1),
+  isReserve: z.boolean(),
+  opensAt: z.string(),
+  closesAt: z.string(),
+})
+const FILE = z.object({
+  election: z.string().refine(isUuid),
+  name: z.string(),
+  timeZone: z.string().optional(),
+  organiser: z.unknown().optional(),
+  weightScale: z.int().min(1).default(1),
+  exchanges: z.array(LISTED).min(1),
+})
+
+type Listed = z.infer<typeof LISTED>
+
+/** The files written for one exchange: its roll, and the files from which its letters are printed. */
+export interface ExchangeLetters extends IssuedFiles {
+  /** The id (UUID) of the exchange. */
+  readonly election: string
+  readonly voters: number
+  readonly roll: string
+  /** The path of the file that describes the exchange for `psephos credentials letters`. */
+  readonly draft: string
+  readonly reserve?: { readonly election: string; readonly roll: string }
+}
+
+/**
+ * Makes a ticket for each voter, and a roll for each exchange that has voters. `file` contains the output of
+ * `election show --json`.
+ */
+export async function generateTickets(
+  file: string,
+  list: VoterList,
+  options: TicketsOptions,
+  reporter: Reporter,
+): Promise<{ readonly election: string; readonly exchanges: readonly ExchangeLetters[] }> {
+  const { out } = options
+  const shown = await readElection(file)
+  const { election, exchanges } = shown
+  const table = tableOf(listAtScale(list, shown.weightScale))
+  const left = weightsWithoutExchange(exchanges, table.voters)
+  if (left.length > 0)
+    throw new OfficeError(
+      'voters-invalid',
+      `${options.voters}: the election has no exchange for voters with ` +
+        `${listText(left.map((weight) => `weight ${votesText(weight, shown.weightScale)}`))}, so they could not vote; ` +
+        'correct the list, or draft the election again with --voters',
+    )
+  requireAllGroups(exchanges.filter(({ isReserve }) => !isReserve))
+  const made: ExchangeLetters[] = []
+  const open = withRoom(exchanges, options.skip ?? [])
+  const dealt = table.voters.map(({ weight }) => randomExchange(open, weight))
+  for (const exchange of open) {
+    const voters = table.voters.filter((_, i) => dealt[i] === exchange)
+    if (voters.length === 0) continue
+    const reserve = exchanges.find((one) => isReserveOf({ ...one, election }, exchange))
+    const issued = await issueTickets(exchange, reserve?.uuid, voters.length, reporter)
+    const directory = join(out, exchange.uuid)
+    const linkOf = linksFor({ ...options, election: exchange.uuid })
+    const inReserve = reserve && pointsFor(reserve.uuid, issued.credentials)
+    const files = await writeIssued(directory, { ...table, voters }, issued, {
+      ...options,
+      election: exchange.uuid,
+      reserve: reserve?.uuid,
+      linkOf,
+      inReserve,
+    })
+    const rollOf = (uuid: string, tickets: NewCredentials): Promise<string> =>
+      writeRoll(join(out, uuid), ticketsOf(tickets), false, BigInt(shown.weightScale))
+    const draft = join(directory, 'exchange.json')
+    await writeNewFile(draft, draftText(shown, exchange), 0o644)
+    made.push({
+      election: exchange.uuid,
+      voters: voters.length,
+      ...files,
+      draft,
+      roll: await rollOf(exchange.uuid, pointsFor(exchange.uuid, issued.credentials)),
+      ...(reserve && { reserve: { election: reserve.uuid, roll: await rollOf(reserve.uuid, inReserve!) } }),
+    })
+  }
+  return { election, exchanges: made }
+}
+
+/**
+ * Returns the exchanges for which letters can be made: each group's first (not reserve) exchange. A group is
+ * left out if `skip` names its first exchange or its reserve exchange.
+ */
+function withRoom(exchanges: readonly Listed[], skip: readonly string[]): readonly Listed[] {
+  const full = skip.map((uuid) => {
+    const exchange = exchanges.find((one) => one.uuid === uuid)
+    if (exchange === undefined) throw usageError(`--skip ${uuid}: the election has no such exchange`)
+    return exchange
+  })
+  return exchanges.filter(
+    ({ isReserve, weight, group }) =>
+      !isReserve && !full.some((one) => one.weight === weight && one.group === group),
+  )
+}
+
+/** Picks a random exchange among those with the given weight. */
+function randomExchange(exchanges: readonly Listed[], weight: bigint): Listed {
+  const own = exchanges.filter((one) => one.weight === weight)
+  if (own.length === 0) throw usageError(`no exchange is left for voters with weight ${weight}`)
+  return own[Number(bigEndian(systemRandom(8)) % BigInt(own.length))]!
+}
+
+/**
+ * Returns the content of an exchange's `exchange.json`. The file carries the election's name rather than the
+ * exchange's, because that is the name that voters know.
+ */
+function draftText({ name, election, timeZone, organiser }: z.infer<typeof FILE>, exchange: Listed): string {
+  const { uuid, opensAt, closesAt } = exchange
+  const questions = [exchangeQuestion({ ...exchange, election })]
+  return `${JSON.stringify({ uuid, name, questions, opensAt, closesAt, timeZone, organiser }, undefined, 2)}\n`
+}
+
+async function readElection(path: string): Promise<z.infer<typeof FILE>> {
+  const read = FILE.safeParse(fromJson(utf8(await readText(path, DRAFT_BYTES_MAX))))
+  if (read.success) return read.data
+  throw new OfficeError(
+    'election-invalid',
+    `${path} names no exchanges; ` +
+      'use what "psephos election show UUID --json" prints of an election with exchanges',
+  )
+}
+
+/**
+ * Generates tickets that belong to the exchange's group. If there is a reserve exchange, the tickets belong
+ * to the same group in that exchange too.
+ */
+function issueTickets(
+  { uuid, group, groups }: Listed,
+  reserve: string | undefined,
+  count: number,
+  reporter: Reporter,
+): Promise<NewCredentials> {
+  const tell = slowProgress(reporter)
+  const among = { group, groups, ...(reserve !== undefined && { reserve }) }
+  return issueOnThreads(
+    { uuid, count, ...(groups > 1 && { among }) },
+    (done) => tell(() => `tickets: ${done} of ${count}`),
+    reporter.signal(),
+  ).catch(interrupted)
+}
+
+/**
+ * Returns the entries for an exchange's roll, all with weight 1. The exchange's weight is applied later, to
+ * the credentials that voters hand in.
+ */
+function ticketsOf(tickets: NewCredentials): readonly RollEntry[] {
+  const voters = tickets.credentials.map(() => ({ name: '', weight: 1n }))
+  return entriesOf(voters, tickets)
+}
+
+/**
+ * Fails if a group has no exchange. Voters are spread over all groups, so the voters in that group would get
+ * no letter.
+ */
+function requireAllGroups(exchanges: readonly Listed[]): void {
+  for (const { weight, groups } of exchanges) {
+    const own = exchanges.filter((one) => one.weight === weight && one.groups === groups)
+    const held = new Set(own.map(({ group }) => group)).size
+    if (held < groups)
+      throw new OfficeError(
+        'voters-invalid',
+        `the election has exchanges for only ${held} of the ${groups} groups of weight ${weight}, ` +
+          'so some voters would get no letter; ask the administrator to draft the election again',
+      )
+  }
+}

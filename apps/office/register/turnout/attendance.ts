@@ -1,0 +1,87 @@
+/**
+ * Writes the list of people who have voted, for jurisdictions that require one. The list shows each name and
+ * whether the person voted electronically or on paper, but not when. It could be used to put pressure on
+ * people who have not voted, so it is only made on request.
+ */
+
+import type { Client } from '../../../../client/index.ts'
+import { requireFree } from '../../files.ts'
+import type { Reporter } from '../../reporter.ts'
+import { writeTable } from '../../spreadsheet.ts'
+import { tableFormatOf } from '../../table-format.ts'
+import { type Participant, readParticipation } from './participation.ts'
+
+export interface AttendanceOptions {
+  /** The path of the register, which says which voter has which credential. */
+  readonly register: string
+  /** The path of the new list. It must end in .csv or .xlsx. */
+  readonly out: string
+}
+
+/** The column headings of the list, and the labels for electronic and paper voting. */
+export interface AttendanceTexts {
+  readonly name: string
+  readonly number: string
+  readonly email: string
+  readonly way: string
+  readonly ways: Readonly<Record<'electronic' | 'paper', string>>
+}
+
+const ENGLISH: AttendanceTexts = {
+  name: 'name',
+  number: 'number',
+  email: 'email',
+  way: 'voted',
+  ways: { electronic: 'electronically', paper: 'on paper' },
+}
+
+/** How many people voted, and how. */
+export interface Attendance {
+  /** The number of people in the register. */
+  readonly voters: number
+  readonly electronic: number
+  readonly paper: number
+}
+
+/** Writes the list of people who have voted so far to a new file that only its owner can read. */
+export async function writeAttendance(
+  client: Client,
+  uuid: string,
+  { register, out }: AttendanceOptions,
+  reporter: Reporter,
+  texts: AttendanceTexts = ENGLISH,
+): Promise<Attendance> {
+  tableFormatOf(out)
+  await requireFree(out)
+  const voters = await readParticipation(client, uuid, register, reporter)
+  const { heading, rows } = attendanceTable(voters, texts)
+  await writeTable(out, heading, rows, 0o600)
+  const count = (wanted: Participant['way']): number => voters.filter(({ way }) => way === wanted).length
+  return { voters: voters.length, electronic: count('electronic'), paper: count('paper') }
+}
+
+/**
+ * Returns a table of the people who voted. A column of voter numbers or e-mail addresses distinguishes people
+ * with the same name.
+ */
+function attendanceTable(
+  all: readonly Participant[],
+  { name, number, email, way, ways }: AttendanceTexts,
+): { readonly heading: readonly string[]; readonly rows: readonly (readonly string[])[] } {
+  const hasNumber = all.some(({ id = '' }) => id !== '')
+  const hasEmail = !hasNumber && all.some((voter) => (voter.email ?? '') !== '')
+  const heading = [name, ...(hasNumber ? [number] : []), ...(hasEmail ? [email] : []), way]
+  const rows = all.flatMap((voter) =>
+    voter.way === 'none'
+      ? []
+      : [
+          [
+            voter.name,
+            ...(hasNumber ? [voter.id ?? ''] : []),
+            ...(hasEmail ? [voter.email ?? ''] : []),
+            ways[voter.way],
+          ],
+        ],
+  )
+  return { heading, rows }
+}

@@ -1,0 +1,93 @@
+/**
+ * Finds people who voted on paper but were not struck off in time, which means that their electronic ballot
+ * also counts.
+ */
+
+import { type Act, type Client, madeStrikes } from '../../../../client/index.ts'
+import { fromHex, toHex } from '../../../../core/base/index.ts'
+import {
+  currentCredential,
+  type ElectionRecord,
+  firstCredential,
+  type MadeUnstrike,
+  ticketsNamedBy,
+} from '../../../../core/ledger/index.ts'
+import { interrupted, OfficeError } from '../../error.ts'
+import type { Reporter } from '../../reporter.ts'
+import type { PaperVoter } from './paper-voters.ts'
+
+/** Maximum number of voters that are looked up at once, so that a single node is not overloaded. */
+const AT_ONCE = 8
+
+export interface StruckKeys {
+  readonly credentials: ReadonlySet<string>
+  readonly tickets: ReadonlySet<string>
+}
+
+/** Returns the credentials and tickets that enough registrars have asked to strike off, in hexadecimal. */
+export async function struckKeys(client: Client, uuid: string): Promise<StruckKeys> {
+  const struck = { credentials: new Set(await client.struckOff(uuid)), tickets: new Set<string>() }
+  const { record } = await client.election(uuid)
+  // A register has the first credential of a voter whose code was replaced.
+  for (const key of [...struck.credentials])
+    struck.credentials.add(toHex(firstCredential(record, fromHex(key)!)))
+  if (record.tickets === undefined) return struck
+  const history = await client.records(uuid)
+  const named = new Map<Act, readonly string[] | undefined>()
+  for (const act of history.acts) {
+    if (act.by?.office !== 'registrar' || act.tickets === undefined) continue
+    const list = await client.transaction(fromHex(act.transaction ?? '', 32) ?? new Uint8Array(32))
+    if (list?.kind !== 'ticketStrike' && list?.kind !== 'request')
+      throw new OfficeError('untrusted-answer', `no peer shows the list of tickets in block ${act.height}`)
+    // A retraction names its tickets as a strike does.
+    const strike = list.kind === 'request' ? { ...list, isRetraction: false } : list
+    named.set(act, ticketsNamedBy(strike, uuid)?.map(toHex))
+  }
+  return { ...struck, tickets: madeStrikes(history.read.record, history, (act) => named.get(act)) }
+}
+
+/** Returns the credentials and tickets whose strikes these acts of an election have taken back. */
+export async function takenBackKeys(
+  client: Client,
+  record: ElectionRecord,
+  made: readonly MadeUnstrike[] = record.unstrikes ?? [],
+): Promise<StruckKeys> {
+  const ids = new Set<unknown>(made.map(({ id }) => toHex(id)))
+  const acts = ids.size === 0 ? [] : (await client.records(record.draft.uuid)).acts
+  const keysIn = (field: 'voters' | 'tickets'): readonly string[] =>
+    acts.flatMap(({ request }) =>
+      request && ids.has(request.id) ? ((request[field] ?? []) as string[]) : [],
+    )
+  const credentials = keysIn('voters').flatMap((key) => [key, toHex(firstCredential(record, fromHex(key)!))])
+  return { credentials: new Set(credentials), tickets: new Set(keysIn('tickets')) }
+}
+
+/**
+ * Returns the paper voters who also have an electronic ballot that counts. Fails if only a voter's ticket is
+ * known, because a ticket does not show whether the voter voted.
+ */
+export async function votedTwice(
+  client: Client,
+  uuid: string,
+  voters: readonly (PaperVoter & { readonly isTicket?: boolean | undefined })[],
+  reporter: Reporter,
+): Promise<readonly PaperVoter[]> {
+  const { record } = await client.election(uuid)
+  const twice: PaperVoter[] = []
+  for (let from = 0; from < voters.length; from += AT_ONCE) {
+    if (reporter.signal().aborted) interrupted(reporter.signal().reason)
+    const some = voters.slice(from, from + AT_ONCE)
+    const found = await Promise.all(
+      some.map(({ credential }) => client.voter(uuid, currentCredential(record, credential) ?? credential)),
+    )
+    const stranger = some.find(({ isTicket }, i) => isTicket || !found[i]!.isOnRoll)
+    if (stranger !== undefined)
+      throw new OfficeError(
+        'credential-unknown',
+        `nobody can tell whether "${stranger.name}" also voted electronically: only the ticket is ` +
+          'known, not the credential. Take paper ballots out of the count that can still be told apart',
+      )
+    twice.push(...some.filter((_, i) => found[i]!.tracker !== undefined))
+  }
+  return twice
+}

@@ -1,0 +1,55 @@
+/**
+ * Reads the lists of voters who have not enrolled. `psephos enrolment roll` writes these lists next to the
+ * registers.
+ */
+import { readdir } from 'node:fs/promises'
+import { basename, dirname, join, resolve } from 'node:path'
+import { isUuid } from '../../../../core/election/index.ts'
+import { exists } from '../../../../node/home/home.ts'
+import { personKey } from '../../reading/voters/directory.ts'
+import type { Voter } from '../../reading/voters/voter-list.ts'
+import { readVoters } from '../../reading/voters/voters-in.ts'
+import { readRegister } from '../codes/register.ts'
+
+/**
+ * Reads the lists of missing (not enrolled) voters that are stored next to these registers. Returns each
+ * voter only once.
+ */
+export async function missingBeside(registers: readonly string[]): Promise<readonly Voter[]> {
+  const folders = registers
+    .map((path) => dirname(resolve(path)))
+    // The register of an exchange is in a subdirectory, so also look for the list in the parent directory.
+    .flatMap((folder) => (isUuid(basename(folder)) ? [folder, dirname(folder)] : [folder]))
+  const voters = new Map<string, Voter>()
+  for (const folder of new Set(folders))
+    for (const path of [join(folder, 'missing.csv'), join(folder, 'missing.xlsx')]) {
+      if (!(await exists(path))) continue
+      const list = await readVoters(path, { nameColumn: 'name', decimalSign: '.', isInUse: true })
+      for (const voter of list.voters) voters.set(personKey(voter), voter)
+    }
+  return [...voters.values()]
+}
+
+/**
+ * Returns the voters in other exchanges' registers. Looks for them in the directories next to the directories
+ * that hold `registers`.
+ *
+ * A voter might have a ticket for the reserve exchange only. That voter is neither in the list of missing
+ * voters nor in the register of the exchange that took place. Without the other registers, the voter could be
+ * mistaken for another voter with the same name.
+ */
+export async function enrolledBeside(registers: readonly string[]): Promise<readonly Voter[]> {
+  const given = registers.map((path) => resolve(path))
+  const parents = given.flatMap((path) => (isUuid(basename(dirname(path))) ? dirname(dirname(path)) : []))
+  const voters = new Map<string, Voter>()
+  for (const parent of new Set(parents))
+    for (const uuid of (await readdir(parent)).filter(isUuid))
+      for (const path of [join(parent, uuid, 'register.csv'), join(parent, uuid, 'register.xlsx')]) {
+        if (given.includes(path) || !(await exists(path))) continue
+        // The user did not ask for this file, so an error in it must not stop the command.
+        const people = await readRegister(uuid, path).catch(() => [])
+        for (const { name, id = '', email = '' } of people)
+          voters.set(personKey({ name, id, email }), { name, id, email, weight: 1n })
+      }
+  return [...voters.values()]
+}

@@ -1,0 +1,58 @@
+/**
+ * Reads paper codes (`core/election/paper-code.ts`). A voter uses a paper code to give up their electronic
+ * ballot and vote on paper instead. The voter's phone shows the code, and the polling station scans it.
+ *
+ * A file of codes must contain no names. A voter chooses what the scanner reads, and could otherwise show a
+ * name to get that person struck off.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - The maker of the voting codes can forge the code that a voter's telephone shows.
+ * - Only a single clerk's desk can check these codes safely, because a voter can make one for each station.
+ * - One registrar can disable all these codes by striking off a ticket.
+ */
+import {
+  isPaperCode,
+  parsePaperCode,
+  plainStation,
+  verifyPaperCode,
+} from '../../../../core/election/index.ts'
+import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
+
+/** The election and the polling station that a code must name in order to be valid. */
+export interface PaperPlace {
+  /** The id (UUID) of the election. */
+  readonly uuid: string
+  /** The polling station's name or number, which voters entered when they made their codes. */
+  readonly station?: string | undefined
+}
+
+/** The public credential in a code, or why the code is refused. */
+export type ReadCode = { readonly credential: Uint8Array } | { readonly fault: string }
+
+/**
+ * Whether registrars may strike off a voter for a paper code. With return codes they may not: a cheating page
+ * knows the voting code, so it could make a paper code and have a ballot struck off after its numbers matched.
+ */
+export function takesPaperCodes(record: ElectionRecord): boolean {
+  return !provisionsOf(record).returnCodes
+}
+
+/** Reads and verifies a paper code. Returns undefined if the text does not look like one. */
+export function readPaperCode(text: string, { uuid, station = '' }: PaperPlace): ReadCode | undefined {
+  if (!isPaperCode(text)) return undefined
+  if (plainStation(station) === '')
+    return {
+      fault: 'this is the code of a voter: also name the polling station that took it, with --station NAME',
+    }
+  const parsed = parsePaperCode(text)
+  if (!parsed.ok) return { fault: `the code is damaged: ${parsed.error.detail}; scan it again` }
+  const code = parsed.value
+  if (code.election !== uuid) return { fault: `the code is for election ${code.election}` }
+  return verifyPaperCode(code, station).ok
+    ? { credential: code.credential }
+    : {
+        fault:
+          `the code was not made for polling station "${station}": ` +
+          'compare the name, or let the voter make a new code',
+      }
+}

@@ -1,0 +1,462 @@
+/**
+ * Matches each row of a polling station's list to a voter. Both the command line and the clerk's desk use
+ * this module.
+ *
+ * A wrong match strikes off the wrong person, and an overlooked row lets a voter vote twice. So each row that
+ * might refer to a voter is either matched to exactly one voter or reported as doubtful. Many lists number
+ * their rows, so a number never overrules a name unless the clerk has named its column.
+ */
+import { fromHex, remembered } from '../../../../core/base/index.ts'
+import { type Message, someOf } from '../../message.ts'
+import { mayNumberRows } from '../../reading/tables/headings.ts'
+import type { Row } from '../../reading/tables/table.ts'
+import { nameIn } from '../../reading/voters/columns.ts'
+import { type Person, personKey, readingsOf } from '../../reading/voters/directory.ts'
+import { nameKey, numberKey, unorderedKey } from '../../reading/voters/names.ts'
+import type { Voter, VoterList } from '../../reading/voters/voter-list.ts'
+import { finderOf, labelOf } from '../codes/compare.ts'
+import { CREDENTIAL_BYTES } from '../codes/register.ts'
+
+/** A person in a register. `listed` is the same person's row in the list of voters, if it was found. */
+export interface Enrolled extends Person {
+  readonly listed?: Voter
+}
+
+/**
+ * Everyone who may vote on paper. `people` are the people in the registers. If the election required
+ * enrolment, voters who did not enrol are in no register.
+ */
+export interface Electorate<T extends Enrolled> {
+  readonly people: readonly T[]
+  /** The people who are in the list of voters but in no register. */
+  readonly absent: readonly Voter[]
+}
+
+/** Builds an `Electorate` by matching the people in the registers with the list of voters. */
+export function electorateOf<T extends Person>(
+  registered: readonly T[],
+  list: readonly Voter[],
+): Electorate<T & Enrolled> {
+  const find = finderOf(list)
+  const people = registered.map((person): T & Enrolled => {
+    const listed = find(person)
+    return listed === undefined ? person : { ...person, listed }
+  })
+  const found = new Set(people.map(({ listed }) => listed))
+  return { people, absent: list.filter((voter) => !found.has(voter)) }
+}
+
+/**
+ * Builds an `Electorate` from the people in the registers and the voters who did not enrol (`missing.csv`).
+ * No registrar has checked `missing.csv` against the roll, so details from that file are never added to a
+ * person in a register. A voter in `missing.csv` goes into `absent`, unless a register shows that the voter
+ * got a credential later.
+ */
+export function electorateWithMissing<T extends Person>(
+  registered: readonly T[],
+  missing: readonly Voter[],
+): Electorate<T & Enrolled> {
+  const find = finderOf(missing)
+  // Treat two records as one person only if both the voter number and the e-mail address are equal. If a
+  // missing voter later gets a credential by letter, the new register copies both values from `missing.csv`,
+  // so they do match. A looser test is unsafe: two people with the same name can share an address, or differ
+  // only in their voter number.
+  const marksOf = ({ id, email }: Person): string => keysOf([id, email]).join('\n')
+  const isSame = (person: Person, voter: Voter | undefined): boolean =>
+    voter !== undefined && readingsOf(voter).some((one) => marksOf(person) === marksOf(one))
+  const found = new Set(registered.filter((person) => isSame(person, find(person))).map(find))
+  return { people: registered, absent: missing.filter((voter) => !found.has(voter)) }
+}
+
+/**
+ * Why a row was not matched with a voter:
+ * - `unknown`: no voter fits the row.
+ * - `several`: more than one voter fits the row.
+ * - `numbered`: only a number tells the voter from others, and it may be the number of the row.
+ * - `differs`: the voter with the row's name has a different voter number or e-mail address.
+ * - `absent`: the voter is in no register.
+ * - `note`: the row looks like a title, heading or total, but also names a voter.
+ */
+export type Doubt = 'unknown' | 'several' | 'numbered' | 'differs' | 'absent' | 'note'
+
+/**
+ * The voter that a row refers to, or the reason why the row was not matched. `owner` is the person who has
+ * the row's number or e-mail address, but not its name.
+ */
+type Meaning<T> = { readonly voter: T } | { readonly doubt: Doubt; readonly owner?: Person }
+
+/**
+ * A row of a polling station's list: the person as written there, and either the matching voter or the reason
+ * why there is no match.
+ */
+export type PaperRow<T> = {
+  readonly line: number
+  readonly written: Person
+  /** The reading of a matched row that was not used, if the workbook shows it or it fits another voter. */
+  readonly rival?: Person
+} & Meaning<T>
+
+/**
+ * Maximum number of row-to-person comparisons for one list. A row needs many comparisons if many voters have
+ * the same name, or the same value in another column. Once the limit is reached, such rows are reported as
+ * doubtful.
+ */
+const LOOKS_MAX = 10_000_000
+const FEW_PEOPLE = 30
+
+export interface MatchOptions {
+  /** Whether the electorate has every voter. A unique name then matches despite an unknown voter number. */
+  readonly isWhole?: boolean
+  /** The columns that the clerk has named. They identify a voter even if no voter has the row's name. */
+  readonly stated?: readonly ('name' | 'id' | 'email')[]
+}
+
+/**
+ * Looks up the voter for each row of a polling station's list, and returns the rows in order. Titles,
+ * headings and totals are left out unless they name a voter.
+ */
+export function matchPaperList<T extends Enrolled>(
+  list: VoterList,
+  electorate: Electorate<T>,
+  options: MatchOptions = {},
+): readonly PaperRow<T>[] {
+  const index = indexOf(electorate)
+  let left = LOOKS_MAX
+  const mayLook = (people: number): boolean => {
+    if (people > FEW_PEOPLE) left -= people
+    return people <= FEW_PEOPLE || left >= 0
+  }
+  const { voters, nameHeading } = namedRows(list, index)
+  const reading = fittingReading(voters, index)
+  const unnumbered = withoutRowNumbers(reading, index, options)
+  // A desk's file has no row numbers, and its other columns are in no register.
+  const rivals = list.otherColumns.includes('credential')
+    ? []
+    : rivalNames(reading, nameHeading, index, options)
+  const rows = reading.map((written, i): PaperRow<T> => {
+    const shown = voters[i]!
+    const row = { line: list.lines[i]!, written, ...meaningOf(written, index, options, mayLook) }
+    if (!('voter' in row)) return row
+    // A row's number can equal the voter number of one of two namesakes by chance.
+    if (unnumbered && !('voter' in meaningOf(unnumbered[i]!, index, options, mayLook)))
+      return { line: row.line, written, doubt: 'numbered' }
+    const names = rivals[i] ?? []
+    const confirms = (text: string): boolean =>
+      [index.byAny(text), index.byCell(text), index.byNamePart(text)].some(
+        (group) => mayLook(group.length) && group.some(({ voter }) => voter === row.voter),
+      )
+    if (names.length > 0 && ![...names, names.join(' ')].some(confirms))
+      return { line: row.line, written, doubt: 'unknown', owner: row.voter }
+    const cell = formattedCell(written, row.voter.listed)
+    if (cell !== undefined) return { ...row, rival: { name: cell } }
+    if (shown.earlier === undefined) return row
+    if (personKey(written) !== personKey(shown)) return { ...row, rival: shown }
+    const other = meaningOf(shown.earlier, index, options, mayLook)
+    return 'voter' in other && other.voter !== row.voter ? { ...row, rival: shown.earlier } : row
+  })
+  const found = new Set(rows.flatMap((row) => ('voter' in row ? [row.voter] : [])))
+  const isLost = ({ voter }: Candidate<T>): boolean => voter !== undefined && !found.has(voter)
+  const { sheet, heading } = list.layout
+  const leftOut = new Set([heading?.number, ...list.leftOut.map(({ line }) => line)])
+  const notes = sheet.rows
+    .filter(({ number }) => leftOut.has(number))
+    .flatMap((row): PaperRow<T>[] => {
+      const name = voterTextIn(row, list, index, isLost)
+      return name === undefined ? [] : [{ line: row.number, written: { name }, doubt: 'note' }]
+    })
+  return [...rows, ...notes].sort((a, b) => a.line - b.line)
+}
+
+/** Returns a list's rows. If a guessed column of names has no voter's name, the numbers take its place. */
+function namedRows<T>(
+  { voters, layout: { doubts, columns, headings, nameByWords } }: VoterList,
+  { byName }: Index<T>,
+): { readonly voters: readonly Voter[]; readonly nameHeading: string } {
+  const { id = -1 } = columns
+  const isGuessed = nameByWords?.includes(id) && doubts.some(({ code }) => code === 'name-guessed')
+  if (!isGuessed || voters.some((row) => !row.id || byName(row.name).length > 0))
+    return { voters, nameHeading: headings[columns.name[0]!] ?? '' }
+  const numbered = <R extends Omit<Voter, 'weight'>>(row: R): R => ({
+    ...row,
+    name: row.id ?? row.name,
+    others: [row.name, ...(row.others ?? [])],
+    ...(row.earlier && { earlier: numbered(row.earlier) }),
+  })
+  return { voters: voters.map(numbered), nameHeading: headings[id]! }
+}
+
+/**
+ * Empties the columns that may only number the rows; undefined if there are none. The rows with unique names
+ * show it: half of them contradict the column, or one does and it counts up. Without such rows, it counts from 1.
+ */
+function withoutRowNumbers<T>(
+  rows: readonly Voter[],
+  { byName }: Index<T>,
+  { stated = [] }: MatchOptions,
+): readonly Voter[] | undefined {
+  const numbersRows = (cellOf: (row: Voter) => string | undefined): boolean => {
+    const cells = rows.map((row) => nameKey(cellOf(row) ?? ''))
+    const isRunning = cells.every((cell, i) => Number(cell) === Number(cells[0]) + i)
+    const fits = rows.flatMap(({ name }, i) => {
+      const [one, namesake] = ROW_NUMBER.test(cells[i]!) ? byName(name) : []
+      return one && !namesake ? [[...one.ids, ...one.cells].includes(cells[i]!)] : []
+    })
+    if (fits.length === 0) return Number(cells[0]) === 1 && mostlyCountUp(cells)
+    return fits.filter((fit) => !fit).length >= (isRunning ? 1 : fits.length / 2)
+  }
+  const isId = !stated.includes('id') && numbersRows(({ id }) => id)
+  const areOthers = (rows[0]?.others ?? []).map((_, at) => numbersRows(({ others }) => others?.[at]))
+  if (!isId && !areOthers.includes(true)) return undefined
+  return rows.map((row) => ({
+    ...row,
+    ...(isId && { id: '' }),
+    others: (row.others ?? []).filter((_, at) => !areOthers[at]),
+  }))
+}
+
+const ROW_NUMBER = /^\d+\.?$/
+
+/** Whether at least half of the numbers follow the one before. Clerks delete rows, and begin again on a new page. */
+function mostlyCountUp(cells: readonly string[]): boolean {
+  const steps = cells.filter((cell, i) => Number(cell) === Number(cells[i - 1]) + 1).length
+  return cells.length === 1 ? Number(cells[0]) === 1 : 2 * steps >= cells.length - 1
+}
+
+/**
+ * If the numbers of the rows may have been taken for the names, returns each row's cells that can name its voter
+ * instead. Unlike a station or a tick, they differ in most rows. If the heading says whose numbers they
+ * are and they do not count up, only a part of a voter's name is such a cell.
+ */
+function rivalNames<T>(
+  rows: readonly Voter[],
+  heading: string,
+  { byNamePart }: Index<T>,
+  { stated = [] }: MatchOptions,
+): readonly (readonly string[])[] {
+  const isStated = stated.includes('name') || (stated.includes('id') && rows.some(({ id }) => id))
+  const numbers = rows.map(({ name }) => nameKey(name))
+  const countsUp = mostlyCountUp(numbers)
+  if (isStated || !(countsUp || numbers.every((number) => ROW_NUMBER.test(number)))) return []
+  const mayBeRows = countsUp || mayNumberRows(heading)
+  const canName = (cell: string): boolean =>
+    mayBeRows ? /^\d+$|\p{L}./u.test(cell) && !/\d:\d\d/.test(cell) : byNamePart(cell).length > 0
+  const table = rows.map(({ email = '', others = [] }) => [email, ...others])
+  const differ = (table[0] ?? []).map(
+    (_, at) => 2 * new Set(table.map((cells) => cells[at] ?? '').filter(canName)).size > rows.length,
+  )
+  return table.map((cells) => cells.filter((cell, at) => differ[at] && cell !== ''))
+}
+
+/** Returns a warning about the rows with two readings, if any. A register does not say which release made it. */
+export function readingDoubtsOf<T>(rows: readonly PaperRow<T>[]): readonly Message[] {
+  const pairs = rows.flatMap(({ written, rival }) =>
+    rival === undefined ? [] : [{ used: labelOf(written), other: labelOf(rival) }],
+  )
+  if (pairs.length === 0) return []
+  return [(t) => t.list.twoReadings({ readings: someOf(t, pairs, (pair) => t.list.reading(pair)) })]
+}
+
+/**
+ * Returns a station's voters as release 0.5 read them, if the registers know the texts that differ only in
+ * that form. One known F42 shows that an unknown F43 does not mean the voter 43.
+ */
+function fittingReading<T>(shown: readonly Voter[], { byAny }: Index<T>): readonly Voter[] {
+  if (shown.every(({ earlier }) => earlier === undefined)) return shown
+  const earlier = shown.map((voter) => ({ ...(voter.earlier ?? voter), weight: voter.weight }))
+  const isKnown = (reading: readonly Voter[]): boolean =>
+    (['name', 'id', 'email'] as const).some((field) =>
+      reading.some(
+        (voter, i) => shown[i]![field] !== earlier[i]![field] && byAny(voter[field] ?? '').length > 0,
+      ),
+    )
+  return isKnown(earlier) && !isKnown(shown) ? earlier : shown
+}
+
+/** Returns the voter's cell in another column, such as M00042, that a row has only as release 0.5 read it. */
+function formattedCell({ name, id }: Person, listed: Voter | undefined): string | undefined {
+  if (listed?.earlier?.others === undefined) return undefined
+  const { others = [] } = listed
+  const shown = keysOf([listed.name, listed.id, listed.email, ...others])
+  const keys = keysOf([name, id]).filter((key) => !shown.includes(key))
+  return others[listed.earlier.others.findIndex((text) => keys.includes(nameKey(text)))]
+}
+
+/** A person and their details from the register and the list of voters, normalised with `nameKey`. */
+interface Candidate<T> {
+  readonly person: Person
+  /** Undefined if the person is in no register. */
+  readonly voter: T | undefined
+  readonly names: readonly string[]
+  /** The `unorderedKey` of each name. */
+  readonly unordered: readonly string[]
+  readonly ids: readonly string[]
+  readonly emails: readonly string[]
+  readonly cells: readonly string[]
+  readonly earlier: Person | undefined
+}
+
+type Lookup<T> = (text: string) => readonly Candidate<T>[]
+
+interface Index<T> {
+  readonly byName: Lookup<T>
+  /** Looks people up by one word of their name, such as the surname. */
+  readonly byNamePart: Lookup<T>
+  /** Looks people up by name, voter number or e-mail address. */
+  readonly byAny: Lookup<T>
+  /** Looks people up by the other columns of the list of voters. */
+  readonly byCell: Lookup<T>
+  /** Looks people up by their voter number without its format. */
+  readonly byNumber: Lookup<T>
+}
+
+function indexOf<T extends Enrolled>({ people, absent }: Electorate<T>): Index<T> {
+  const candidateOf = (person: Person, listed: Voter | undefined, voter?: T): Candidate<T> => ({
+    person,
+    voter,
+    names: keysOf([person.name, listed?.name]),
+    unordered: [...new Set([person.name, listed?.name ?? person.name])].map(unorderedKey),
+    ids: keysOf([person.id, listed?.id]),
+    emails: keysOf([person.email, listed?.email]),
+    cells: keysOf([...(listed?.others ?? []), ...(listed?.earlier?.others ?? [])]),
+    earlier: listed?.earlier,
+  })
+  const all = [
+    ...people.map((voter) => candidateOf(voter, voter.listed, voter)),
+    ...absent.map((listed) => candidateOf(listed, listed)),
+  ]
+  const lookupBy = (keys: (one: Candidate<T>) => readonly string[], keyOf = nameKey): Lookup<T> => {
+    const groups = new Map<string, Candidate<T>[]>()
+    for (const one of all)
+      for (const key of new Set(keys(one)))
+        if (groups.has(key)) groups.get(key)!.push(one)
+        else groups.set(key, [one])
+    return (text) => groups.get(keyOf(text)) ?? []
+  }
+  const byWords = lookupBy(({ unordered }) => unordered.filter((key) => key !== ''), unorderedKey)
+  return {
+    byName: either(
+      lookupBy(({ names }) => names),
+      byWords,
+    ),
+    byAny: either(
+      lookupBy(({ names, ids, emails }) => [...names, ...ids, ...emails]),
+      byWords,
+    ),
+    byNamePart: lookupBy(({ unordered }) => unordered.join(' ').match(/(?<!\S)\p{L}\S+/gu) ?? []),
+    byCell: lookupBy(({ cells }) => cells),
+    byNumber: lookupBy(({ names, ids, earlier }) => [
+      ...[...names, ...ids].filter((key) => !/^\d+$|\p{L}/u.test(key)).map(numberKey),
+      ...(earlier ? keysOf([earlier.name, earlier.id]) : []),
+    ]),
+  }
+}
+
+/** Joins two lookups. Joins each pair of groups only once, because thousands of voters can share a name. */
+function either<T>(first: Lookup<T>, second: Lookup<T>): Lookup<T> {
+  type Group = ReturnType<Lookup<T>>
+  const joined = remembered((one: Group) => remembered((other: Group) => [...new Set([...one, ...other])]))
+  return (text) => {
+    const [one, other] = [first(text), second(text)]
+    if (one.length === 0 || other.length === 0) return one.length === 0 ? other : one
+    return one.length + other.length === 2 && one[0] === other[0] ? one : joined(one)(other)
+  }
+}
+
+function keysOf(texts: readonly (string | undefined)[]): readonly string[] {
+  return texts.map((text = '') => nameKey(text)).filter((key) => key !== '')
+}
+
+const members = new WeakMap<readonly unknown[], ReadonlySet<unknown>>()
+
+/** Like `group.includes(one)`, but uses a cached `Set` if the group is large. */
+function has<T>(group: readonly T[], one: T): boolean {
+  if (group.length <= FEW_PEOPLE) return group.includes(one)
+  if (!members.has(group)) members.set(group, new Set(group))
+  return members.get(group)!.has(one)
+}
+
+function meaningOf<T>(
+  { name, id = '', email = '', others = [] }: Omit<Voter, 'weight'>,
+  index: Index<T>,
+  { isWhole = false, stated = [] }: MatchOptions,
+  mayLook: (people: number) => boolean,
+): Meaning<T> {
+  const named = [index.byAny(name), index.byCell(name)].find((group) => group.length > 0)
+  const owners = [index.byAny(id), index.byAny(email)].filter((group) => group.length > 0)
+  const group = named ?? owners.find(({ length }) => length === 1) ?? owners[0]
+  if (group === undefined) return { doubt: 'unknown' }
+  const [fewest, ...larger] = [group, ...owners].sort((a, b) => a.length - b.length)
+  if (!mayLook(fewest!.length)) return { doubt: 'several' }
+  const [idKey, emailKey] = [id, email].map((text) => (text === '' ? undefined : nameKey(text)))
+  const allows = (own: readonly string[], key: string | undefined): boolean =>
+    key === undefined || own.length === 0 || own.includes(key)
+  const possible = fewest!.filter(
+    (one) => allows(one.ids, idKey) && allows(one.emails, emailKey) && larger.every((all) => has(all, one)),
+  )
+  if (group.length === 1 && possible.length === 0) {
+    const { voter } = group[0]!
+    if (isWhole && owners.length === 0 && voter !== undefined) return { voter }
+    const owner = owners.find((all) => !has(all, group[0]!))?.[0]?.person
+    return { doubt: 'differs', ...(owner && { owner }) }
+  }
+  // If several voters share the name, choose one only if another cell of the row positively identifies that
+  // voter. It is not enough that no cell contradicts the choice.
+  const told = new Set(keysOf([id, email, ...others]))
+  const isTold = ({ ids, emails, cells }: Candidate<T>): boolean =>
+    ids.some((key) => (stated.includes('id') ? key === idKey : told.has(key))) ||
+    [emails, cells].some((keys) => keys.some((key) => told.has(key)))
+  const isClear = group.length === 1 || (owners.length > 0 && possible.length === 1)
+  const [only, second] = isClear ? possible : possible.filter(isTold)
+  if (only === undefined || second !== undefined) return { doubt: 'several' }
+  // Voter numbers may have changed since the register was made. So report a doubt if another cell of the row
+  // points to a different voter with the same name.
+  const foreignCells = new Set(keysOf(others).filter((key) => !only.cells.includes(key)))
+  if (group.length > 1 && foreignCells.size > 0) {
+    const isMeant = ({ cells }: Candidate<T>): boolean => cells.some((key) => foreignCells.has(key))
+    if (!mayLook(group.length) || group.some(isMeant)) return { doubt: 'several' }
+  }
+  // 42 can be this person's house number, but also the voter M42.
+  const isByCell = named !== undefined && owners.length === 0 && index.byAny(name).length === 0
+  if (isByCell && index.byNumber(name).some((one) => one !== only)) return { doubt: 'several' }
+  if (!isIdentified(only, { name, id, email, others }, index, stated))
+    return { doubt: 'unknown', owner: only.person }
+  return only.voter === undefined ? { doubt: 'absent' } : { voter: only.voter }
+}
+
+/** Whether a row means the one person who fits it. If it has another name, only a stated column decides. */
+function isIdentified<T>(
+  one: Candidate<T>,
+  row: Required<Pick<Voter, 'name' | 'id' | 'email' | 'others'>>,
+  { byName, byAny, byCell }: Index<T>,
+  stated: NonNullable<MatchOptions['stated']>,
+): boolean {
+  if (stated.some((column) => has(byAny(row[column]), one))) return true
+  // A register can have addresses in place of names.
+  if (has(byName(row.email), one)) return true
+  if (!has(byAny(row.name), one) && !has(byCell(row.name), one)) return false
+  if (/\p{L}/u.test(row.name)) return true
+  // A column of numbers can have been taken for the names.
+  const named = row.others.filter((cell) => /\p{L}/u.test(cell) && byName(cell).length > 0)
+  return named.length === 0 || named.some((cell) => has(byName(cell), one) || has(byCell(cell), one))
+}
+
+/**
+ * Searches a title, heading or total for text that names a voter. Returns that text, or undefined if there is
+ * none. Ignores voters who are already named in another row (`isLost` is false for them).
+ */
+function voterTextIn<T>(
+  { cells }: Row,
+  { layout: { columns }, voters }: VoterList,
+  { byName, byAny }: Index<T>,
+  isLost: (one: Candidate<T>) => boolean,
+): string | undefined {
+  const name = nameIn(cells, columns)
+  if (byAny(name).some(isLost) || fromHex(name, CREDENTIAL_BYTES) !== undefined) return name
+  const worded = [...cells, cells.join(' ')].find((text) => /\p{L}/u.test(text) && byAny(text).some(isLost))
+  if (worded !== undefined) return worded
+  // A total can equal a voter number by chance. So a number identifies a voter here only if the register uses
+  // that number as the voter's name.
+  const id = columns.id === undefined ? '' : (cells[columns.id] ?? '')
+  const isNameless = (one: Candidate<T>): boolean => isLost(one) && new Set(one.names).size === 1
+  return id !== `${voters.length}` && byName(id).some(isNameless) ? id : undefined
+}

@@ -1,0 +1,359 @@
+/**
+ * Reads a polling station's list of voters who voted on paper. Each line identifies one voter in one of three
+ * ways:
+ * - a name or id from the list of voters
+ * - a public credential
+ * - a paper code, scanned from the voter's phone (`paper-codes.ts`)
+ *
+ * A file of paper codes must have no names, because a voter could make the scanner type another person's
+ * name. A plain list does not say when people voted. So `roll strike` with the id of a series skips a
+ * corrected paper for people whom a registrar has already reported as paper voters of the original.
+ *
+ * With the corrected paper's own uuid, the command strikes off every voter of a plain list. A desk's file
+ * strikes a voter off a corrected paper only if it says that the paper ballot counts there.
+ */
+import { fromHex, toHex } from '../../../../core/base/index.ts'
+import { isPaperCode } from '../../../../core/election/index.ts'
+import { OfficeError } from '../../error.ts'
+import { PAPER_FAULTS_MAX } from '../../limits.ts'
+import { textOf } from '../../message.ts'
+import { optionValue } from '../../reading/tables/mapping.ts'
+import type { Person } from '../../reading/voters/directory.ts'
+import { nameKey, unorderedKey } from '../../reading/voters/names.ts'
+import { profileOf } from '../../reading/voters/proposal/shapes.ts'
+import type { Voter } from '../../reading/voters/voter-list.ts'
+import type { VotersFile } from '../../reading/voters/voters-in.ts'
+import type { Reporter } from '../../reporter.ts'
+import { cellsOf, labelOf } from '../codes/compare.ts'
+import { CREDENTIAL_BYTES, type Registered, readRegister } from '../codes/register.ts'
+import { enrolledBeside, missingBeside } from './missing.ts'
+import { readPaperCode } from './paper-codes.ts'
+import {
+  type Doubt,
+  type Enrolled,
+  electorateOf,
+  electorateWithMissing,
+  type MatchOptions,
+  matchPaperList,
+  type PaperRow,
+  readingDoubtsOf,
+} from './paper-list.ts'
+import { readPeople } from './registered-list.ts'
+import type { Scan } from './scans.ts'
+
+/** A voter who voted on paper. */
+export interface PaperVoter {
+  /** The name as written in the polling station's list. */
+  readonly name: string
+  /** The public credential, or a ticket. */
+  readonly credential: Uint8Array
+  /**
+   * The voter's tickets in other registers, such as a reserve exchange's register. Absent if there are none.
+   */
+  readonly others?: readonly Uint8Array[]
+  /** The voter's name in the register. Set if it differs from `name`, or if `isUnconfirmed` is set. */
+  readonly registered?: string
+  /**
+   * The matched voter's name, with their voter number or e-mail address. Absent if the line has only a
+   * credential.
+   */
+  readonly label?: string
+  /** Whether the file has only a public credential or a scanned code, and no register says whose it is. */
+  readonly isNameless?: boolean
+  /**
+   * Whether the voter showed a paper code on their phone. A paper code always identifies a credential, never
+   * a ticket.
+   */
+  readonly isCode?: boolean
+  /** Whether the line has a paper code in a further column, as a desk's file does. That code is not verified. */
+  readonly citesCode?: boolean
+  /** The voter's line numbers, if the voter occurs in the file more than once. */
+  readonly lines?: readonly number[]
+  /**
+   * Whether the match relies only on files that another registrar may have made, and not on this registrar's
+   * own list of voters.
+   */
+  readonly isUnconfirmed?: boolean
+  /** Undefined for a line of a plain list, which is for all current ballot papers. */
+  readonly copies?: Copies | undefined
+}
+
+/**
+ * Whether a paper ballot is for each corrected ballot paper, by uuid. Only `yes` strikes the voter off. The clerk
+ * must decide on a missing uuid. `unsure` is the answer "No" for a tick that may be newer than the copy.
+ */
+export type Copies = Readonly<Record<string, 'no' | 'unsure' | 'yes'>>
+
+/** Reads a cell of the column `copies` in a desk's file. */
+export function copiesIn(cell = ''): Copies {
+  return Object.fromEntries([...cell.matchAll(/\b(\w+)=(no|unsure|yes)\b/g)].map((match) => match.slice(1)))
+}
+
+/** Ends a desk's file that leaves out a copy, so that a reader that ignores `copies` refuses the file. */
+export const COPIES_MARK = '[needs a newer psephos]'
+
+/** Options for reading a list of the voters who voted on paper. */
+export interface PaperOptions {
+  /**
+   * The path of the list of all voters. Without this option, the lists of voters who did not enrol
+   * (`missing.csv`, next to the registers) are used instead.
+   */
+  readonly voters?: string | undefined
+  /** The path of that list's mapping. */
+  readonly votersMapping?: string
+  /** The voters who were added after the registers were made. */
+  readonly added?: readonly Registered[]
+}
+
+/** Looks up scanned paper codes in the registers. Returns each voter once. */
+export async function scannedVoters(
+  uuid: string,
+  scans: readonly Scan[],
+  registers: readonly string[],
+  options: PaperOptions,
+): Promise<readonly PaperVoter[]> {
+  const holderOf = holdersAmong(await readRegisters(uuid, registers, options))
+  return eachOnce(
+    scans.map(({ line, credential }) => [
+      line,
+      { ...byCredential(credential, holderOf(credential)), isCode: true },
+    ]),
+  )
+}
+
+/**
+ * Reads the voters in a polling station's list, and looks them up in the registers by voter number, e-mail
+ * address or name. Returns each voter once.
+ */
+export async function readPaperVoters(
+  uuid: string,
+  list: VotersFile,
+  registers: readonly string[],
+  { stated = [], ...options }: PaperOptions & Pick<MatchOptions, 'stated'>,
+  reporter: Pick<Reporter, 'warn'>,
+): Promise<readonly PaperVoter[]> {
+  const { path: file } = list
+  const people = await readRegisters(uuid, registers, options)
+  const holderOf = holdersAmong(people)
+  const all = await listedVoters(registers, options)
+  // If the registers hold private credentials, they contain every voter. A name then cannot also belong to
+  // someone outside the registers, so no list of voters is needed to rule that out.
+  const isWhole = all.length > 0 || people.every(({ isSecret }) => isSecret)
+  const electorate =
+    options.voters === undefined
+      ? electorateWithMissing(people, [...all, ...(await enrolledBeside(registers))])
+      : electorateOf(people, all)
+  const rows = matchPaperList(list, electorate, { isWhole, stated })
+  for (const doubt of readingDoubtsOf(rows)) reporter.warn(`${file}: ${textOf(doubt)}`)
+  const notes = rows.flatMap((row) =>
+    'doubt' in row && row.doubt === 'note' ? [`line ${row.line}: "${row.written.name}"`] : [],
+  )
+  if (notes.length > 0) throw new OfficeError('voters-invalid', `${file}: ${listed(notes)}${REASONS.note}`)
+  const faults: string[] = []
+  const voters: [number, PaperVoter][] = []
+  const codeFaults: string[] = []
+  const isOfDesk = ['about', 'credential'].every((heading) => list.otherColumns.includes(heading))
+  const copiesAt = list.otherColumns.indexOf('copies')
+  const cells = new Map(list.voters.map(({ others }, i) => [list.lines[i], others?.[copiesAt]]))
+  const citing = new Set(list.lines.filter((_, i) => citesCode(list.voters[i]!)))
+  for (const row of rows) {
+    const { line, written: voter } = row
+    if (isOfDesk && copiesAt >= 0 && voter.name === COPIES_MARK) continue
+    const code = readPaperCode(voter.name, { uuid })
+    if (code !== undefined && 'fault' in code) {
+      codeFaults.push(`line ${line}: ${code.fault}`)
+      continue
+    }
+    const bare = fromHex(voter.name, CREDENTIAL_BYTES)
+    const found = bare === undefined ? personIn(row, options) : byCredential(bare, holderOf(bare))
+    if (typeof found === 'string') faults.push(`line ${line}: "${voter.name}"${found}`)
+    else {
+      const copies = isOfDesk && { copies: copiesIn(cells.get(line)) }
+      voters.push([line, { ...found, ...copies, ...(citing.has(line) && { citesCode: true }) }])
+    }
+  }
+  if (codeFaults.length > 0)
+    throw new OfficeError('paper-code-invalid', `${file}: ${listed(codeFaults)}; nobody was struck off`)
+  if (faults.length === 0) return eachOnce(voters)
+  throw new OfficeError(
+    'voters-unknown',
+    registers.length === 0
+      ? `${file} has names of voters; ` +
+          'also give the register that says who has which credential, with --register FILE'
+      : `${file}: no register has a credential for ${listed(faults)}; nobody was struck off${numbersAdvice(rows, list)}`,
+  )
+}
+
+/** Names the options that say what the numbers or addresses in a list mean, if a doubt depends on that. */
+function numbersAdvice(rows: readonly PaperRow<unknown>[], { layout }: VotersFile): string {
+  const doubts = rows.flatMap((row) =>
+    'doubt' in row && (row.owner || row.doubt === 'numbered') ? [row.doubt] : [],
+  )
+  if (doubts.length === 0) return ''
+  const { id, email } = layout.columns
+  const column = id ?? email
+  if (column === undefined) {
+    const readings = layout.headings.flatMap((_, i) => {
+      const { shape, isVaried } = profileOf(layout.rows, i)
+      return isVaried
+        ? [`--${shape === 'words' ? 'name' : 'id'}-column ${optionValue(i, layout.headings)}`]
+        : []
+    })
+    return `. Say which column identifies the voters, with ${readings.join(' or ')}`
+  }
+  const letter = optionValue(column, layout.headings)
+  const flag = id === undefined ? '--email-column' : '--id-column'
+  return [
+    id === undefined ? '' : `. If column ${letter} only numbers the rows, add --id-column none`,
+    doubts.includes('differs')
+      ? ''
+      : `. Only if you have checked that column ${letter} identifies the voters, add ${flag} ${letter}`,
+  ].join('')
+}
+
+function citesCode({ id = '', others = [] }: Voter): boolean {
+  return [id, ...others].some(isPaperCode)
+}
+
+/** Returns each voter once, with the line numbers if the voter is in the file more than once. */
+function eachOnce(found: readonly (readonly [line: number, voter: PaperVoter])[]): readonly PaperVoter[] {
+  const groups = new Map<string, { readonly voter: PaperVoter; readonly lines: number[] }>()
+  for (const [line, voter] of found) {
+    const key = toHex(voter.credential)
+    if (!groups.has(key)) groups.set(key, { voter, lines: [] })
+    groups.get(key)!.lines.push(line)
+  }
+  return [...groups.values()].map(({ voter, lines }) => (lines.length > 1 ? { ...voter, lines } : voter))
+}
+
+async function listedVoters(
+  registers: readonly string[],
+  { voters, votersMapping }: PaperOptions,
+): Promise<readonly Voter[]> {
+  return voters === undefined
+    ? missingBeside(registers)
+    : (await readPeople(voters, registers, votersMapping)).voters
+}
+
+/**
+ * The explanation for each kind of doubt. An error message quotes the doubtful line and then adds this text.
+ */
+const REASONS: Readonly<Record<Doubt, string>> = {
+  unknown: '',
+  several:
+    ' (several voters have this name; add their numbers, and remove or correct a cell that fits a namesake)',
+  numbered: ' (several voters have this name, and the number may only count the rows)',
+  differs:
+    ' (the register has this name with another number or address; if it is the same person, ' +
+    'correct the line or add --voters, and if it is a person who has not enrolled, delete it)',
+  absent:
+    ' (this voter is on the list of voters; check with your own list, --voters, and only then delete the ' +
+    'line if the voter has not enrolled)',
+  note:
+    ' looks like a title, heading or sum, but is also a voter. ' +
+    "If the voter voted on paper, write the voter's number or public credential in place of the name, " +
+    'below the heading. If not, delete or reword the line',
+}
+
+/** Returns the voter that a row names, or else an explanation for the error message. */
+function personIn(row: PaperRow<Found & Enrolled>, options: PaperOptions): PaperVoter | string {
+  if ('doubt' in row)
+    return row.owner
+      ? ` (the number or address on this line belongs to "${row.owner.name}")`
+      : REASONS[row.doubt]
+  const { voter: found, written: line } = row
+  const isNamed = nameKey(found.name) === nameKey(line.name)
+  const marks = [line.id ?? '', line.email ?? ''].map(nameKey).filter((key) => key !== '')
+  // The line could refer to a different person with the same name who was left out of `missing.csv`. So
+  // `isUnconfirmed` is set, except in these cases:
+  // - With `--voters`: the voter's row in that file contains the line's voter number or e-mail address. If
+  //   the line has neither, the row must contain the line's name.
+  // - Without `--voters`: the register contains the voter's private credential, or it agrees with every voter
+  //   number and e-mail address that the line gives.
+  const isUnconfirmed =
+    options.voters === undefined
+      ? found.isSecret !== true && marks.some((key) => !cellsOf({ ...found, others: [] }).includes(key))
+      : found.listed === undefined || !isInRow(found.listed, line.name, marks)
+  // Only another registrar's `missing.csv` says that no namesake has the line's number.
+  const hasOtherId = line.id && found.id && nameKey(line.id) !== nameKey(found.id)
+  if (isUnconfirmed && hasOtherId && options.voters === undefined) return REASONS.differs
+  const others = found.others.map((other) => other.credentialOf())
+  return {
+    name: line.name,
+    credential: found.credentialOf(),
+    label: labelOf(found.listed ?? found),
+    ...(others.length > 0 && { others }),
+    ...((!isNamed || isUnconfirmed) && { registered: labelOf(found) }),
+    ...(isUnconfirmed && { isUnconfirmed }),
+  }
+}
+
+/** Whether a voter's row has one of a line's marks, or else the name of a line without marks. */
+function isInRow(listed: Voter, name: string, marks: readonly string[]): boolean {
+  const cells = cellsOf(listed)
+  if (marks.length > 0) return marks.some((key) => cells.includes(key))
+  return cells.includes(nameKey(name)) || unorderedKey(name) === unorderedKey(listed.name)
+}
+
+function byCredential(credential: Uint8Array, holder: Person | undefined): PaperVoter {
+  const name = toHex(credential)
+  return holder ? { name, credential, registered: labelOf(holder) } : { name, credential, isNameless: true }
+}
+
+/**
+ * Returns a function that finds a credential's holder. Building the lookup table can be slow, so it is built
+ * on the first call.
+ */
+function holdersAmong(people: readonly Found[]): (credential: Uint8Array) => Person | undefined {
+  let holders: ReadonlyMap<string, Person> | undefined
+  return (credential) => {
+    holders ??= new Map(
+      people.flatMap((person) => [person, ...person.others]).map((one) => [toHex(one.credentialOf()), one]),
+    )
+    return holders.get(toHex(credential))
+  }
+}
+
+/** Joins the first few faults into one text, and says how many more there are. */
+export function listed(faults: readonly string[]): string {
+  const more = faults.length > PAPER_FAULTS_MAX ? `; and ${faults.length - PAPER_FAULTS_MAX} more` : ''
+  return `${faults.slice(0, PAPER_FAULTS_MAX).join('; ')}${more}`
+}
+
+/** A voter in one or more registers. */
+interface Found extends Registered {
+  /** The same person's lines in the registers that were read after this one. */
+  readonly others: Registered[]
+}
+
+/**
+ * Reads all registers. Lines in different registers count as the same person if their name, voter number and
+ * e-mail address are equal. Lines with only a name are never merged.
+ */
+async function readRegisters(
+  uuid: string,
+  files: readonly string[],
+  { added = [] }: PaperOptions,
+): Promise<readonly Found[]> {
+  const people: Found[] = added.map((person) => ({ ...person, others: [] }))
+  const known = new Map<string, Found>()
+  for (const file of files) {
+    const own: Found[] = (await readRegister(uuid, file)).map((person) => ({ ...person, others: [] }))
+    for (const person of own) {
+      const before = known.get(keyOf(person))
+      if (before === undefined) people.push(person)
+      else before.others.push(person)
+    }
+    for (const person of own)
+      if (hasMark(person) && !known.has(keyOf(person))) known.set(keyOf(person), person)
+  }
+  return people
+}
+
+function hasMark({ id = '', email = '' }: Registered): boolean {
+  return id !== '' || email !== ''
+}
+
+function keyOf({ name, id = '', email = '' }: Registered): string {
+  return JSON.stringify([name, id, email])
+}

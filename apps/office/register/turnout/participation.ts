@@ -1,0 +1,156 @@
+/**
+ * Finds out who has voted in an election, and whether they voted electronically or on paper. It does so by
+ * combining a register with the certified board and the registrars' lists of paper voters. The result does
+ * not say when anyone voted. But it contains names, so only the office that keeps the register is allowed to
+ * see it.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - A notice to the people who voted exposes the maker of the codes only if another registrar sends it, to
+ *   addresses from its own list. The e-mail reveals who voted, and a complaint proves nothing.
+ * - Looking up a ballot by the voting code, without a receipt, does not show who cast the ballot.
+ */
+
+import { dirname, join } from 'node:path'
+import { archivedBallots, type Client } from '../../../../client/index.ts'
+import { fromHex, toHex } from '../../../../core/base/index.ts'
+import { isRoster, isSeriesId, revocationOf } from '../../../../core/ledger/index.ts'
+import { OfficeError, ofFile } from '../../error.ts'
+import { fetchArchive } from '../../reading/archives/export.ts'
+import { sourceOfShared } from '../../reading/archives/file-source.ts'
+import { withTemporaryFile } from '../../reading/archives/temporary-file.ts'
+import type { Person } from '../../reading/voters/directory.ts'
+import type { Reporter } from '../../reporter.ts'
+import { type Registered, readRegister } from '../codes/register.ts'
+import { singleRegister } from '../codes/spares/added.ts'
+import { type BallotBox, credentialIn, currentCodeIn, loadVoterRegister } from '../codes/voter-register.ts'
+import { type PapersRegisters, withPapersRegisters } from '../rolls/series/people.ts'
+import { REGISTERS_FILE } from '../rolls/series/registers.ts'
+
+/** How a voter has taken part: with a counting or sealed electronic ballot, on paper, or not at all. */
+export type Way = 'electronic' | 'paper' | 'none'
+
+/** A voter in a register, and how that voter has taken part. */
+export interface Participant extends Person {
+  /** The public credential in hexadecimal. */
+  readonly credential: string
+  readonly way: Way
+  /** The names of the ballot papers, or of the election, on which an electronic ballot counts for this voter. */
+  readonly counted: readonly string[]
+}
+
+/**
+ * Returns how each voter in a register has taken part so far, in register order. `register` is the path of
+ * the register file. For several ballot papers, it can also be their `registers.zip`.
+ */
+export async function readParticipation(
+  client: Client,
+  uuid: string,
+  register: string,
+  reporter: Reporter,
+): Promise<readonly Participant[]> {
+  if (!isSeriesId(uuid)) {
+    const box = await votesIn(client, uuid, reporter)
+    const { people } = await loadVoterRegister(singleRegister(box.read.record, register), uuid)
+    return participants(people, [box], register)
+  }
+  const isPacked = register.endsWith('.zip')
+  const packed = isPacked ? register : join(dirname(register), REGISTERS_FILE)
+  return withPapersRegisters(client, uuid, [packed], async (registers) =>
+    participationOnPapers(
+      client,
+      registers,
+      reporter,
+      isPacked ? undefined : await readRegister(uuid, register),
+    ),
+  )
+}
+
+/** Like {@link readParticipation}, for ballot papers. `listed` takes the place of the register of all voters. */
+export async function participationOnPapers(
+  client: Client,
+  registers: PapersRegisters,
+  reporter: Reporter,
+  listed?: readonly Registered[],
+): Promise<readonly Participant[]> {
+  const voters = await loadVoterRegister(registers)
+  const boxes: FilledBox[] = []
+  for (const box of voters.boxes())
+    boxes.push({ ...box, ...(await votesIn(client, box.read.record.draft.uuid, reporter)) })
+  const people = listed === undefined ? voters.people : [...listed, ...voters.added]
+  return participants(people, boxes, registers.origin ?? registers.all)
+}
+
+interface FilledBox extends BallotBox {
+  /** How people have voted, by their current credentials in hexadecimal. */
+  readonly ways: ReadonlyMap<string, Way>
+}
+
+/** Leaves out removed voters, unless they have voted in another box. Throws if a vote is none of these people's. */
+function participants(
+  people: readonly Registered[],
+  boxes: readonly FilledBox[],
+  register: string,
+): readonly Participant[] {
+  const strangers = new Set(boxes.flatMap(({ ways }) => [...ways.keys()]))
+  const voters = people.flatMap(({ credentialOf, ...person }): readonly Participant[] => {
+    const own = boxes.filter((box) => credentialIn(box, credentialOf()))
+    const ways = own.map((box) => {
+      const code = currentCodeIn(box, credentialOf())
+      if (code === undefined) return 'removed'
+      strangers.delete(toHex(code))
+      return box.ways.get(toHex(code))
+    })
+    const way = (['paper', 'electronic', 'removed'] as const).find((one) => ways.includes(one)) ?? 'none'
+    const counted = own
+      .filter(({ read }, i) => ways[i] === 'electronic' && !read.record.reconciliation?.sealed)
+      .map(({ read }) => read.record.draft.name)
+    return way === 'removed' ? [] : [{ ...person, credential: toHex(credentialOf()), way, counted }]
+  })
+  if (strangers.size === 0) return voters
+  throw new OfficeError(
+    'register-differs',
+    `${strangers.size} people have voted who are not in ${register}: ` +
+      'it belongs to another roll than the one that the registrars have accepted',
+  )
+}
+
+async function votesIn(client: Client, uuid: string, reporter: Reporter): Promise<FilledBox> {
+  const electronic = await voterCredentials(client, uuid, reporter)
+  // Read the struck-off voters after the ballots, so that a voter who is struck off between the two reads
+  // is listed as a paper voter.
+  const paper = await client.struckOff(uuid)
+  const read = await client.election(uuid)
+  if (isRoster(read.record))
+    throw new OfficeError(
+      'refused',
+      "a meeting's roster does not show who has voted; psephos meeting show --json has each motion's turnout",
+    )
+  const ways = new Map<string, Way>()
+  for (const one of electronic) if (!revocationOf(read.record, fromHex(one)!)) ways.set(one, 'electronic')
+  for (const one of paper) {
+    const code = currentCodeIn({ read }, fromHex(one)!)
+    if (code !== undefined) ways.set(toHex(code), 'paper')
+  }
+  return { read, ways }
+}
+
+/**
+ * Returns the public credentials, in hexadecimal, that have a ballot on the board or a sealed one. The set is
+ * empty before the election opens.
+ */
+async function voterCredentials(
+  client: Client,
+  uuid: string,
+  reporter: Reporter,
+): Promise<ReadonlySet<string>> {
+  const { board, ballots } = (await client.election(uuid)).record
+  if (board === undefined || ballots === 0) return new Set()
+  return withTemporaryFile(async (file) => {
+    const { record, height } = await fetchArchive(client, uuid, file, reporter)
+    const archive = sourceOfShared(file.shared())
+    const urn = record.reconciliation?.sealed && (await client.urn({ record, height, archive }))
+    const credentials = new Set(urn?.sealedCredentials)
+    for (const ballot of archivedBallots(archive)) credentials.add(ofFile('the archive', ballot).credential)
+    return credentials
+  })
+}

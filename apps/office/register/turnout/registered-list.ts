@@ -1,0 +1,74 @@
+/** Reads a list whose people are to be found in registers that exist already. */
+import { dirname, join } from 'node:path'
+import type { Result } from '../../../../core/base/index.ts'
+import { exists } from '../../../../node/home/home.ts'
+import { optionOf } from '../../encodings/unclear.ts'
+import { isFailure, ofFile } from '../../error.ts'
+import { readInput } from '../../files.ts'
+import { VOTERS_BYTES_MAX } from '../../limits.ts'
+import { loadMapping } from '../../reading/tables/mapping-file.ts'
+import { MAPPING_FILE, VOTER_MAPPING } from '../../reading/voters/mapping.ts'
+import { nameKey } from '../../reading/voters/names.ts'
+import {
+  readVoterList,
+  type VoterList,
+  type VoterOptions,
+  type VoterRefusal,
+} from '../../reading/voters/voter-list.ts'
+import { readVoters } from '../../reading/voters/voters-in.ts'
+import { readRegister } from '../codes/register.ts'
+
+/**
+ * Reads a list as `readVoterList` does. But a register that was made without a mapping can name its people by
+ * other columns, and then the names come from these. The register never decides about rows or weights,
+ * because its maker must not steer the check.
+ */
+export async function readForRegisters(
+  bytes: Uint8Array,
+  options: VoterOptions,
+  registers: readonly string[],
+): Promise<Result<VoterList, VoterRefusal>> {
+  const read = readVoterList(bytes, { isByWords: false, ...options })
+  if (options.mapping !== undefined || options.isByWords) return read
+  if (!read.ok)
+    return options.isInUse && optionOf(read.error) !== 'skipRows' ? readVoterList(bytes, options) : read
+  if (registers.length === 0 || read.value.layout.nameByWords === undefined) return read
+  const nameColumn = read.value.layout.nameByWords.map((column) => column + 1).join('+')
+  const other = readVoterList(bytes, { ...options, isByWords: false, nameColumn })
+  if (!other.ok || other.value.lines.join() !== read.value.lines.join()) return read
+  const names = new Set((await Promise.all(registers.map(namesIn))).flat())
+  const found = ({ voters }: VoterList): number =>
+    voters.filter(({ name }) => names.has(nameKey(name))).length
+  return found(other.value) > found(read.value) ? other : read
+}
+
+async function namesIn(register: string): Promise<readonly string[]> {
+  try {
+    return (await readRegister('', register)).map(({ name }) => nameKey(name))
+  } catch (error) {
+    // The caller reads the register too, and reports its fault.
+    if (isFailure(error)) return []
+    throw error
+  }
+}
+
+/**
+ * Reads a list that only serves to look people up, so that weights do not matter. It uses the file `mapping`,
+ * or else the mapping beside a register that was made from this very list.
+ */
+export async function readPeople(
+  path: string,
+  registers: readonly string[],
+  mapping?: string,
+): Promise<VoterList> {
+  const options = { hiddenRows: 'keep', isInUse: true } as const
+  if (mapping !== undefined) return readVoters(path, { ...options, mapping })
+  const bytes = await readInput(path, VOTERS_BYTES_MAX)
+  for (const file of registers.map((register) => join(dirname(register), MAPPING_FILE))) {
+    const stored = (await exists(file)) ? await loadMapping(file, VOTER_MAPPING) : undefined
+    const read = stored && readVoterList(bytes, { ...options, mapping: stored })
+    if (read?.ok && read.value.layout.mapping.fileHash === stored?.fileHash) return read.value
+  }
+  const read = await readForRegisters(bytes, options, registers)
+  return ofFile(path, read.ok ? read : readVoterList(bytes, { ...options, weightColumn: 'none' }))
+}

@@ -58,7 +58,7 @@ describe('commands, desk and letters', () => {
     assert.deepEqual(
       files.flatMap(({ path, text }) => (byOldData.test(text) ? [path] : [])),
       // An audit uses the client's words only for an archive, which has no times.
-      ['apps/office/reading/archives/results.ts', 'apps/office/english.ts', 'apps/office/local-time.ts'],
+      ['apps/office/english.ts', 'apps/office/local-time.ts', 'apps/office/reading/archives/results.ts'],
     )
   })
 })

@@ -39,12 +39,14 @@ export interface Site {
    * Set if the validators have changed. Only then does a page load the checkpoint, and it fails without it.
    */
   readonly hasCheckpoint?: true | undefined
+  /** The text of `genesis.json`, which saves a page one request. Missing if that file is large. */
+  readonly genesis?: string | undefined
 }
 
 /** The entry of `hosts` for the node that serves the pages. Exported pages have none. */
 export const OWN_HOST = './'
 
-/** Reads the settings. Returns undefined if they do not have the right form. */
+/** Reads the settings, without `genesis`. Returns undefined if they do not have the right form. */
 export function parseSite(value: unknown): Site | undefined {
   const { network, hosts, office, enrolment, hasCheckpoint } = (value ?? {}) as Partial<
     Record<keyof Site, unknown>

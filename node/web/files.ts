@@ -10,7 +10,7 @@ import { extname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { checkpointFile, NO_CHANGES } from '../../client/index.ts'
 import { CHECKPOINT_FILE, SITE_FILE, type Site } from '../../client/site.ts'
-import { fromUtf8, utf8 } from '../../core/base/index.ts'
+import { equalBytes, fromUtf8, utf8 } from '../../core/base/index.ts'
 import { networkIdOf } from '../../core/ledger/index.ts'
 import { cachingOf, type Headers, siteHeaders } from './headers.ts'
 
@@ -54,6 +54,8 @@ const TYPES: Readonly<Record<string, string>> = {
 }
 /** The extension of the compressed copies that the build writes beside the original files. */
 const BROTLI = '.br'
+/** Maximum size of `site.json` with the genesis file in it. Released readers take 64 KiB. */
+export const SITE_WITH_GENESIS_BYTES_MAX = 32_768
 
 /** Returns the files of a site by name, each with its headers. */
 export async function siteFiles(options: SiteOptions): Promise<ReadonlyMap<string, SiteFile>> {
@@ -61,11 +63,16 @@ export async function siteFiles(options: SiteOptions): Promise<ReadonlyMap<strin
   const built = await readBuilt(directory)
   const contents = new Map([
     ...[...built].filter(([name]) => !name.endsWith(BROTLI)),
-    [SITE_FILE, utf8(JSON.stringify({ ...site, hasCheckpoint: checkpoint && true }))] as const,
+    [SITE_FILE, siteFile(options)] as const,
     [GENESIS_FILE, genesis] as const,
     [CHECKPOINT_FILE, checkpoint ?? checkpointFile(networkIdOf(genesis), NO_CHANGES)] as const,
   ])
-  const common = siteHeaders({ site, address, trustedTypes: policiesIn(contents) })
+  const common = siteHeaders({
+    site,
+    address,
+    trustedTypes: policiesIn(contents),
+    styles: stylesIn(contents),
+  })
   const fileOf = (name: string, content: Uint8Array): SiteFile => {
     const type = TYPES[extname(name)] ?? 'application/octet-stream'
     const etag = `W/"${createHash('sha256').update(content).digest('base64url').slice(0, 22)}"`
@@ -73,6 +80,15 @@ export async function siteFiles(options: SiteOptions): Promise<ReadonlyMap<strin
     return { name, content, headers, etag, brotli: built.get(`${name}${BROTLI}`) }
   }
   return new Map([...contents].map(([name, content]) => [name, fileOf(name, content)]))
+}
+
+/** Returns `site.json`, with the genesis file if it fits, and if its text gives the same bytes again. */
+function siteFile({ site, genesis, checkpoint }: SiteOptions): Uint8Array {
+  const settings: Site = { ...site, hasCheckpoint: checkpoint && true }
+  const text = fromUtf8(genesis) ?? ''
+  const whole = utf8(JSON.stringify({ ...settings, genesis: text }))
+  const fits = whole.length <= SITE_WITH_GENESIS_BYTES_MAX && equalBytes(utf8(text), genesis)
+  return fits ? whole : utf8(JSON.stringify(settings))
 }
 
 /**
@@ -95,6 +111,14 @@ async function readBuilt(directory: string): Promise<ReadonlyMap<string, Uint8Ar
     async (name) => [name, new Uint8Array(await readFile(join(directory, name)))] as const,
   )
   return new Map(await Promise.all(files))
+}
+
+/** Returns the SHA-256 hashes of the style sheets inside the pages, so that the headers allow only these. */
+function stylesIn(files: ReadonlyMap<string, Uint8Array>): readonly string[] {
+  return [...files]
+    .filter(([name]) => name.endsWith('.html'))
+    .flatMap(([, content]) => [...(fromUtf8(content) ?? '').matchAll(/<style[^>]*>(.*?)<\/style>/gs)])
+    .map((found) => createHash('sha256').update(found[1]!).digest('base64'))
 }
 
 /**

@@ -14,6 +14,8 @@ export interface HeaderOptions {
   readonly address?: string | undefined
   /** Names of the Trusted Types policies that the scripts create. */
   readonly trustedTypes?: readonly string[] | undefined
+  /** The SHA-256 hashes, in base64, of the style sheets inside the pages. */
+  readonly styles?: readonly string[] | undefined
 }
 
 /** One year in seconds. */
@@ -39,9 +41,13 @@ const DENIED: readonly string[] = [
 ]
 
 /** Returns the headers that a site sends with every response. */
-export function siteHeaders({ site, address, trustedTypes = [] }: HeaderOptions): Headers {
+export function siteHeaders({ site, address, trustedTypes = [], styles = [] }: HeaderOptions): Headers {
   return {
-    'content-security-policy': contentPolicy([...site.hosts, ...(site.enrolment ?? [])], trustedTypes),
+    'content-security-policy': contentPolicy(
+      [...site.hosts, ...(site.enrolment ?? [])],
+      trustedTypes,
+      styles,
+    ),
     'cross-origin-opener-policy': 'same-origin',
     'cross-origin-resource-policy': 'same-origin',
     'permissions-policy': DENIED.map((name) => `${name}=()`).join(', '),
@@ -64,13 +70,18 @@ export function cachingOf(name: string): string {
  * connections only to this site and to `hosts` (other nodes and enrolment desks). It forbids `eval`, frames
  * and forms.
  */
-function contentPolicy(hosts: readonly string[], trustedTypes: readonly string[]): string {
+function contentPolicy(
+  hosts: readonly string[],
+  trustedTypes: readonly string[],
+  styles: readonly string[],
+): string {
   const others = hosts.filter((host) => URL.canParse(host)).map((host) => new URL(host).origin)
   return [
     "default-src 'none'",
     "script-src 'self' 'wasm-unsafe-eval'",
-    "style-src 'self'",
-    "img-src 'self'",
+    ["style-src 'self'", ...styles.map((hash) => `'sha256-${hash}'`)].join(' '),
+    // The icon is inside the page. A picture in a `data:` address runs no script and makes no request.
+    "img-src 'self' data:",
     "worker-src 'self'",
     `connect-src ${[...new Set(["'self'", ...others])].join(' ')}`,
     "base-uri 'none'",

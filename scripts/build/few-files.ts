@@ -1,70 +1,110 @@
 /**
- * An esbuild plugin that reduces the number of files that a page loads. By default, esbuild puts each set of
- * modules that several lazily loaded parts share into a separate file. On a phone, each extra file adds more
- * delay than its size would suggest, because browsers load only six files at once from a server.
+ * Reduces the number of scripts that a page loads, because each request costs a node more than its bytes do.
+ * By default, esbuild makes a file for each lazily loaded module, and one for each set of modules that several
+ * of them share. Three steps leave one file for each stage of the page:
  *
- * This plugin therefore makes each lazily loaded part also import every module that the earlier parts import.
- * The added imports cost nothing, because the page has already loaded those modules. With them, esbuild
- * produces just one file for each part.
+ * 1. Modules that are needed together form a group, which is loaded as one.
+ * 2. Each lazily loaded part also imports the earlier stages. That costs nothing, because the page has already
+ *    loaded them. All modules of a stage then have the same importers, so esbuild keeps them together.
+ * 3. esbuild then leaves a facade for each stage, which only re-exports. `withoutFacades` removes these.
+ *
+ * Because of step 2, the first module must not use a top-level `await`: its parts would wait for it for ever.
  */
 import { readFile } from 'node:fs/promises'
-import { dirname, join, relative, sep } from 'node:path'
-import type { Plugin } from 'esbuild'
+import { basename, dirname, join, relative, sep } from 'node:path'
+import type { Metafile, Plugin } from 'esbuild'
+import { directImports } from './direct-imports.ts'
 import { ROOT } from './settings.ts'
 
-const IMPORT = /^(?:import|export) (?!type\b)(?:[^']* from )?'(\.[^']+)'/gm
+/** The modules of a page, by their paths in the project. */
+export interface Stages {
+  /** The module that runs first. */
+  readonly first: string
+  /** The lazily loaded modules that every visit needs. */
+  readonly next: readonly string[]
+  /** Groups of translations, by any name. They do not wait for `next`. */
+  readonly texts: Readonly<Record<string, readonly string[]>>
+}
 
-/**
- * Returns the plugin for a page that loads the module `first`, then the module `next`, and further parts on
- * demand.
- */
-export function fewFiles(first: string, next: string): Plugin {
+/** The name of the group `next` among esbuild's entry points. */
+export const NEXT_STAGE = 'group:next'
+
+const LATE_IMPORT = /(?<!typeof )\bimport\('(\.[^']+)'(?:, \{ with: \{ type: 'json' \} \})?\)/g
+
+/** Returns the plugin for steps 1 and 2. */
+export function fewFiles({ first, next, texts }: Stages): Plugin {
+  const groups = new Map(Object.entries({ next, ...texts }))
+  const grouped = (path: string, source: string): string =>
+    source.replace(LATE_IMPORT, (call, imported: string) => {
+      const module = nameOf(join(dirname(path), imported))
+      const [name, members] = [...groups].find(([, members]) => members.includes(module)) ?? []
+      return members
+        ? `import('group:${name}').then((group) => group.member${members.indexOf(module)})`
+        : call
+    })
   return {
     name: 'few-files',
-    setup: async ({ initialOptions, onResolve, onLoad, resolve }) => {
-      // Silence esbuild's warning that the added imports bind no names. Their only purpose is to control how
-      // modules are grouped into files.
+    setup: async ({ initialOptions, onResolve, onLoad }) => {
+      // The added imports bind no names, which esbuild would warn of.
       initialOptions.logOverride = { 'ignored-bare-import': 'silent' }
-      const [ofFirst, ofNext] = await Promise.all([first, next].map(importsOf))
-      // Modules excluded by the `browser` field of package.json must stay empty, so no imports are added to
-      // them.
       const { browser } = JSON.parse(await readFile(join(ROOT, 'package.json'), 'utf8'))
-      /** For each lazily loaded part, the modules that the page has loaded before that part. */
-      const known = new Map([[join(ROOT, next), ofFirst]])
-      onResolve({ filter: /^\./ }, async ({ path, pluginData, ...from }) => {
-        if (from.kind !== 'dynamic-import' || pluginData === known) return undefined
-        const found = await resolve(path, { ...from, pluginData: known })
-        if (browser[`./${relative(ROOT, found.path).replaceAll(sep, '/')}`] === false) return undefined
-        if (!known.has(found.path)) known.set(found.path, [...ofFirst!, ...ofNext!])
-        return found
+      const direct = directImports()
+      onResolve({ filter: /^group:/ }, ({ path }) => ({ path: path.slice(6), namespace: 'group' }))
+      onLoad({ filter: /./, namespace: 'group' }, ({ path }) => {
+        const members = groups.get(path)!.map((module, i) => `export * as member${i} from './${module}';`)
+        return { contents: `import './${first}'; ${members.join('')}`, resolveDir: ROOT }
       })
-      onLoad({ filter: /\.(?:ts|json)$/ }, async ({ path }) => {
-        const more = known.get(path)
-        if (more === undefined) return undefined
-        const text = await readFile(path, 'utf8')
-        const imports = more.map((module) => `\nimport '${pathFrom(path, module)}'`).join('')
-        const isJson = path.endsWith('.json')
-        return {
-          contents: `${isJson ? `export default ${text}` : text}${imports}\n`,
-          loader: 'ts',
-          resolveDir: dirname(path),
-        }
+      onResolve({ filter: /^\..*\.ts$/ }, ({ path, kind, resolveDir }) => {
+        const module = nameOf(join(resolveDir, path))
+        const isPart = kind === 'dynamic-import'
+        return isPart && browser[`./${module}`] !== false ? { path: module, namespace: 'part' } : undefined
+      })
+      onLoad({ filter: /./, namespace: 'part' }, ({ path }) => ({
+        contents: `import '${NEXT_STAGE}'; export * from './${path}'`,
+        resolveDir: ROOT,
+      }))
+      onLoad({ filter: /\.ts$/, namespace: 'file' }, async ({ path }) => {
+        if (browser[`./${nameOf(path)}`] === false) return undefined
+        return { contents: grouped(path, direct(path, await readFile(path, 'utf8'))), loader: 'ts' }
       })
     },
   }
 }
 
-/** Returns the paths of the modules that a module imports, without type-only imports. */
-async function importsOf(module: string): Promise<readonly string[]> {
-  const path = join(ROOT, module)
-  const text = await readFile(path, 'utf8')
-  return [...text.matchAll(IMPORT)].map(([, imported = '']) => join(dirname(path), imported))
+/**
+ * Puts the code of these entry points in the place of their facades. Takes and returns the texts of a page's
+ * files by name.
+ */
+export function withoutFacades(
+  files: ReadonlyMap<string, string>,
+  { outputs }: Metafile,
+  entryPoints: readonly string[],
+): ReadonlyMap<string, string> {
+  const result = new Map(files)
+  for (const [path, { entryPoint = '', imports, inputs }] of Object.entries(outputs)) {
+    if (!entryPoints.includes(entryPoint)) continue
+    const holder = imports.find((imported) => entryPoint in outputs[imported.path]!.inputs)
+    if (holder === undefined || Object.keys(inputs).length > 0)
+      throw new Error(`esbuild has made no facade for ${entryPoint}; adapt few-files.ts`)
+    const [facade, chunk] = [basename(path), basename(holder.path)]
+    const [outer, code] = [result.get(facade)!, result.get(chunk)!]
+    const [imported, shared] = [aliasesIn(outer, 'import'), aliasesIn(code, 'export')]
+    const names = [...aliasesIn(outer, 'export')].map(
+      ([name, local]) => `${shared.get(imported.get(local)!)} as ${name}`,
+    )
+    result.set(facade, `${code}export{${names}};\n`).delete(chunk)
+    for (const [name, text] of result) result.set(name, text.replaceAll(chunk, facade))
+  }
+  return result
 }
 
-/**
- * Returns the path of `module` relative to `importer`. An absolute path would put this machine's directories
- * into the source text, whose hash determines the names of the bundled files.
- */
-function pathFrom(importer: string, module: string): string {
-  return `${relative(dirname(importer), module).replaceAll(sep, '/')}`.replace(/^(?!\.)/, './')
+/** Maps each `b` of the form `a as b` in a minified script's imports or exports to its `a`. */
+function aliasesIn(script: string, keyword: 'import' | 'export'): ReadonlyMap<string, string> {
+  const lists = [...script.matchAll(new RegExp(`\\b${keyword}\\{([\\w$, ]+)\\}`, 'g'))]
+  const pairs = lists.flatMap(([, list = '']) => list.split(',').map((item) => item.split(' as ')))
+  return new Map(pairs.map(([name = '', alias = name]) => [alias, name]))
+}
+
+function nameOf(path: string): string {
+  return relative(ROOT, path).replaceAll(sep, '/')
 }

@@ -1,5 +1,5 @@
 /**
- * Builds the web pages into `dist/pages/`: one HTML file for each page, plus the scripts, styles and icon.
+ * Builds the web pages into `dist/pages/`: one HTML file for each page, plus the scripts and styles.
  * The file names of these assets contain a hash of their content. The build is reproducible on any machine
  * and in any directory. `manifest.json` names the release and lists the files' hashes, so that anybody can
  * check the files that a server delivers.
@@ -12,76 +12,91 @@ import { brotliCompress } from 'node:zlib'
 import { build, type Metafile, type Plugin } from 'esbuild'
 import { LANGUAGES } from '../../apps/locales/languages.ts'
 import { WITH_DRAWING_STYLES } from './drawing-styles.ts'
-import { fewFiles } from './few-files.ts'
+import { fewFiles, NEXT_STAGE, type Stages, withoutFacades } from './few-files.ts'
+import { LEAN_SSZ } from './lean-ssz.ts'
 import { OPTIONAL_WEBASSEMBLY } from './optional-webassembly.ts'
 import { BROWSER_ALIASES, bundledIn, ROOT } from './settings.ts'
 
 const TARGET = join(ROOT, 'dist/pages')
 
-/**
- * Leaves out the SIMD WebAssembly of `@chainsafe/as-sha256`, which then uses its smaller build without SIMD.
- * The SIMD build is worth its loading time only on a page that recounts an election.
- */
-const WITHOUT_VECTORS: Plugin = {
-  name: 'without-vectors',
-  setup: ({ onLoad }) => {
-    onLoad({ filter: /[\\/]as-sha256[\\/]lib[\\/]wasmSimdCode\.js$/ }, () => ({
-      contents: 'export const wasmSimdCode = new Uint8Array(0)',
-    }))
-  },
+/** All that a plain vote needs: two scripts, and a third one in a language other than English. */
+const VOTE: Stages = {
+  first: 'apps/pages/vote/main.ts',
+  next: [
+    'apps/pages/vote/network.ts',
+    'apps/pages/vote/custody.ts',
+    'client/questions/custody.ts',
+    'core/crypto/kernel/secrets.json',
+  ],
+  texts: Object.fromEntries(
+    Object.keys(LANGUAGES).map((tag) => [
+      tag,
+      ['pages', 'vote', 'custody'].map((part) => `apps/locales/compiled/${part}/${tag}.ts`),
+    ]),
+  ),
 }
+const STYLE = 'apps/pages/style.css'
 
 /**
- * The web pages. `scripts` names the script that runs first and the script that is loaded next. `title` is
- * shown until the first script runs.
+ * Builds `dist/pages/`, and returns the paths of the bundled source files. The pages share no scripts, because
+ * each page would then load more files.
  */
-const PAGES = [
-  {
-    file: 'index.html',
-    scripts: { vote: 'apps/pages/vote/main.ts', network: 'apps/pages/vote/network.ts' },
-    styles: { style: 'apps/pages/style.css' },
-    title: 'Vote',
-    plugins: [fewFiles('apps/pages/vote/main.ts', 'apps/pages/vote/network.ts'), WITHOUT_VECTORS],
-  },
-  {
-    file: 'results.html',
-    scripts: { results: 'apps/pages/results/main.ts', observing: 'apps/pages/results/observing.ts' },
-    styles: { style: 'apps/pages/style.css', observers: 'apps/pages/results/style.css' },
-    title: 'Elections',
-    plugins: [],
-  },
-]
-const ICON = { icon: 'apps/pages/icon.svg' }
-
-/** Builds `dist/pages/`, and returns the paths of the bundled source files. */
 export async function buildPages(): Promise<readonly string[]> {
   await mkdir(TARGET, { recursive: true })
-  const built = await Promise.all(PAGES.map(buildPage))
+  const built = await Promise.all([buildVotersPage(), buildObserversPage()])
   await writeManifest()
-  return [...new Set(built.flat())]
+  return [...new Set(built.flatMap(bundledIn))]
 }
 
-/**
- * Builds one page. Pages share no script files, because on a slow connection each extra file adds more delay
- * than its size would suggest.
- */
-async function buildPage({
-  file,
-  scripts,
-  styles,
-  title,
-  plugins,
-}: (typeof PAGES)[number]): Promise<readonly string[]> {
-  const { metafile } = await build({
+async function buildVotersPage(): Promise<Metafile> {
+  const entryPoints = { vote: VOTE.first, network: NEXT_STAGE, style: STYLE }
+  const { files, metafile } = await bundle(entryPoints, [fewFiles(VOTE), LEAN_SSZ])
+  const style = outputOf(metafile, 'style')
+  await writePage('index.html', withoutFacades(files, metafile, [VOTE.first, NEXT_STAGE]), {
+    title: 'Vote',
+    // The content security policy allows this style by its hash (`node/web/files.ts`).
+    styles: `<style data-file="${style}">${files.get(style)!.trim()}</style>`,
+    scripts: [outputOf(metafile, 'vote'), outputOf(metafile, 'network')],
+  })
+  return metafile
+}
+
+async function buildObserversPage(): Promise<Metafile> {
+  const { files, metafile } = await bundle({
+    results: 'apps/pages/results/main.ts',
+    observing: 'apps/pages/results/observing.ts',
+    style: STYLE,
+    observers: 'apps/pages/results/style.css',
+  })
+  const [first, next] = [outputOf(metafile, 'results'), outputOf(metafile, 'observing')]
+  await writePage('results.html', files, {
+    title: 'Elections',
+    styles: ['style', 'observers']
+      .map((name) => `<link rel="stylesheet" href="${outputOf(metafile, name)}">`)
+      .join('\n'),
+    // `next` comes last, because it is the smallest file, and with HTTP/1.1 browsers load only six at once.
+    scripts: [...new Set([first, ...staticImports(metafile, first), ...staticImports(metafile, next), next])],
+  })
+  return metafile
+}
+
+/** Bundles the scripts and styles of a page, and returns their texts by name. */
+async function bundle(
+  entryPoints: Record<string, string>,
+  plugins: readonly Plugin[] = [],
+): Promise<{ readonly files: ReadonlyMap<string, string>; readonly metafile: Metafile }> {
+  const { outputFiles, metafile } = await build({
     absWorkingDir: ROOT,
-    entryPoints: { ...scripts, ...styles, ...ICON },
+    entryPoints,
     outdir: TARGET,
+    write: false,
     entryNames: '[name]-[hash]',
     chunkNames: 'part-[hash]',
-    loader: { '.svg': 'copy' },
     bundle: true,
     splitting: true,
     minify: true,
+    // Browsers read modules as UTF-8, whatever the server says.
+    charset: 'utf8',
     format: 'esm',
     platform: 'browser',
     // The oldest supported browsers.
@@ -94,28 +109,35 @@ async function buildPage({
     metafile: true,
     logLevel: 'warning',
   })
-  const template = await readFile(join(ROOT, 'apps/pages/page.html'), 'utf8')
-  const [script = '', next = ''] = Object.keys(scripts).map((name) => outputOf(metafile, name))
-  const first = staticImports(metafile, script)
-  // Preload `next` last, because it is the smallest file and browsers load only six files at once.
-  const later = [...staticImports(metafile, next), next].filter((part) => !first.includes(part))
+  return { files: new Map(outputFiles.map(({ path, text }) => [basename(path), text])), metafile }
+}
+
+interface Head {
+  /** The title that is shown until the first script runs. */
+  readonly title: string
+  readonly styles: string
+  /** The script that runs first, and those that are preloaded. */
+  readonly scripts: readonly string[]
+}
+
+/** Writes a page's files and its HTML. */
+async function writePage(name: string, files: ReadonlyMap<string, string>, head: Head): Promise<void> {
+  const read = (source: string): Promise<string> => readFile(join(ROOT, 'apps/pages', source), 'utf8')
+  const [script = '', ...later] = head.scripts
   const values: Readonly<Record<string, string>> = {
-    title,
+    title: head.title,
+    styles: head.styles,
     needs: await needsNotice(),
     script,
-    styles: Object.keys(styles)
-      .map((style) => `<link rel="stylesheet" href="${outputOf(metafile, style)}">`)
-      .join('\n'),
-    icon: outputOf(metafile, 'icon'),
+    icon: `data:image/svg+xml,${encodeURIComponent((await read('icon.svg')).trim())}`,
     // Preload at normal priority. At low priority, Chromium would wait for the first script before requesting
     // the files with the network client's code.
-    preloads: [...first, ...later].map((part) => `<link rel="modulepreload" href="${part}">`).join('\n'),
+    preloads: later.map((part) => `<link rel="modulepreload" href="${part}">`).join('\n'),
   }
-  await writeFile(
-    join(TARGET, file),
-    template.replace(/\{(\w+)\}/g, (_, name: string) => values[name] ?? ''),
+  const html = (await read('page.html')).replace(/\{(\w+)\}/g, (_, key: string) => values[key] ?? '')
+  await Promise.all(
+    [...files, [name, html] as const].map(([file, text]) => writeFile(join(TARGET, file), text)),
   )
-  return bundledIn(metafile)
 }
 
 /** Returns the notice for browsers that run no script. It has all languages, because only a script can choose. */

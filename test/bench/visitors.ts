@@ -75,8 +75,7 @@ async function visit({ url, network, uuid, seconds }: VisitPlan, browser: number
   headers['accept-encoding'] = 'identity'
   const page = (await get('./')).toString()
   headers['accept-encoding'] = 'gzip, deflate, br'
-  for (const [, name = ''] of page.matchAll(/(?:href|src)="([^"]+)"/g)) await get(name)
-  for (const name of ['site.json', 'genesis.json']) await get(name)
+  for (const [, name = ''] of page.matchAll(/(?:href|src)="([^":]+)"/g)) await get(name)
   await ask('election', encodeUuid(uuid))
   await ask('voter', encodeVoterRequest({ uuid, credential, wantsOffices: true }))
   const loadedMs = performance.now() - start

@@ -60,14 +60,16 @@ async function withServer(
   }
 }
 
-/** Opens the voters' page in the whole Chromium, because its headless shell leaves out some headers. */
+/** Opens both pages in the whole Chromium, because its headless shell leaves out some headers. */
 async function visit(address: string): Promise<void> {
   const options = { executablePath: findChromium()!, chromiumSandbox: process.getuid?.() !== 0 }
   const browser = await chromium.launch({ ...options, args: ['--disable-gpu'] })
   try {
     const page = await browser.newPage()
-    await page.goto(address)
-    await page.locator('h1').first().waitFor()
+    for (const file of ['', 'results.html']) {
+      await page.goto(address + file)
+      await page.locator('h1').first().waitFor()
+    }
   } finally {
     await browser.close()
   }

@@ -78,6 +78,24 @@ describe('the headers of the pages', () => {
     assert.equal(await refusalOf("document.body.setAttribute('style', 'color: red')"), 'style-src-attr')
   })
 
+  it("allow only the page's own style inside it", async () => {
+    assert.equal(await page.evaluate("document.querySelector('style').sheet.cssRules.length > 0"), true)
+    assert.equal(await refusalOf("document.querySelector('style').append('p{color:red}')"), 'style-src-elem')
+  })
+
+  it('leave the page its style if they are still those of an earlier export', async () => {
+    const font = 'getComputedStyle(document.body).font'
+    const styled = await page.evaluate(font)
+    await page.route(web.url, async (route) => {
+      const response = await route.fetch()
+      const headers = { ...response.headers(), 'content-security-policy': "style-src 'self'" }
+      await route.fulfill({ response, headers })
+    })
+    await page.reload()
+    await page.waitForFunction("document.querySelector('link[rel=stylesheet]')?.sheet")
+    assert.equal(await page.evaluate(font), styled)
+  })
+
   it('let no text become code', async () => {
     assert.equal(await refusalOf("document.body.innerHTML = '<b>x</b>'"), 'require-trusted-types-for')
     assert.equal(await refusalOf(`new Worker('${web.url}x.js')`), 'require-trusted-types-for')

@@ -39,16 +39,6 @@ async function pagesIn(checkout: string): Promise<ReadonlyMap<string, string>> {
 describe('the build of the web pages', () => {
   before(requireBuild)
 
-  it("has the voters' page in four scripts, because browsers load only six files at once, and at most 200 kB", async () => {
-    const files = await pagesIn(ROOT)
-    const html = Buffer.from(files.get('index.html') ?? '', 'base64').toString()
-    const named = [...html.matchAll(/(?:href|src)="([^"]+)"/g)].map((found) => found[1]!)
-    assert.equal(named.filter((name) => name.endsWith('.js')).length, 4, html)
-    const sizes = named.map((name) => Buffer.from(files.get(`${name}.br`) ?? '', 'base64').length)
-    const size = sizes.reduce((sum, one) => sum + one, 0)
-    assert.ok(size > 50_000 && size <= 200_000, `${size} bytes`)
-  })
-
   it('makes the same files in every directory, and names its release', () =>
     inTemporaryDirectory(async (directory) => {
       const elsewhere = join(directory, 'somewhere', 'deeper', 'down')

@@ -24,9 +24,11 @@ export interface LoadedSite extends Site {
 export async function loadSite(): Promise<LoadedSite> {
   const response = await fetched(SITE_FILE)
   const aheadMs = Date.now() - Date.parse(response.headers.get('date') ?? '')
-  const site = parseSite(await response.json())
+  const json = await response.json()
+  const site = parseSite(json)
   if (site === undefined) throw new Error(`${SITE_FILE} is damaged`)
-  return { ...site, isClockRight: Math.abs(aheadMs) <= CLOCKS_AGREE_MS }
+  const genesis = typeof json.genesis === 'string' ? json.genesis : undefined
+  return { ...site, genesis, isClockRight: Math.abs(aheadMs) <= CLOCKS_AGREE_MS }
 }
 
 /** Returns the option `ownNode`, unless a wrong clock could make the old head of a stuck node look new. */
@@ -39,11 +41,12 @@ export async function clientOptions({
   network,
   hosts,
   hasCheckpoint,
+  genesis: text,
 }: Site): Promise<OpenOptions & { readonly genesis: Uint8Array }> {
   const bytesOf = async (name: string): Promise<Uint8Array> =>
     new Uint8Array(await (await fetched(name)).arrayBuffer())
   const [genesis, checkpoint] = await Promise.all([
-    bytesOf('genesis.json'),
+    text === undefined ? bytesOf('genesis.json') : new TextEncoder().encode(text),
     hasCheckpoint && bytesOf(CHECKPOINT_FILE),
   ])
   const peers = hosts.map((host) => new URL(host, document.baseURI).href)
@@ -79,7 +82,7 @@ export function laterPart<T>(load: () => Promise<T>): () => Promise<T> {
 }
 
 /**
- * Fetches one of the site's files. The `fetch` options must match the preload links in `page.html`, or the
+ * Fetches one of the site's files. The `fetch` options must match the preload link in `page.html`, or the
  * browser downloads the file twice.
  */
 async function fetched(name: string): Promise<Response> {

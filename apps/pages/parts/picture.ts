@@ -1,6 +1,6 @@
 /**
- * Shows a certified picture on a canvas. An `img` would need a content security policy that allows `data:`
- * or `blob:` addresses.
+ * Shows a certified picture on a canvas. An `img` would need a content security policy that allows `blob:`
+ * addresses, or a copy of the picture as text.
  */
 import type { Picture } from '../../../core/election/files/index.ts'
 import { element } from './element.ts'

@@ -1,4 +1,4 @@
-/** Words who can decrypt the ballots. The page loads this file on demand. */
+/** Words who can decrypt the ballots. The page loads this file with the client. */
 import { CUSTODY_TEXTS, type CustodyLines, custodyLines } from '../../../client/custody/index.ts'
 import type { Custody } from '../../../client/pages.ts'
 import { loadTexts as loadCustodyTexts } from '../../locales/compiled/custody.ts'

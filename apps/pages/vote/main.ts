@@ -3,8 +3,9 @@
 import type { Fetch } from '../../../network/questions.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/vote.ts'
 import { askEarly } from '../parts/early.ts'
+import { element } from '../parts/element.ts'
 import { createFrame } from '../parts/frame.ts'
-import { clientOptions, laterPart, loadSite, ownNodeOf } from '../parts/opening.ts'
+import { clientOptions, type LoadedSite, laterPart, loadSite, ownNodeOf } from '../parts/opening.ts'
 import { writeTime } from '../parts/times.ts'
 import { commonTexts, openTranslation } from '../parts/translation.ts'
 import { hasExchange, isFromLogIn, needsEnrolment } from './enrolment/needed.ts'
@@ -48,20 +49,13 @@ const loadingSite = loadSite()
  * this function reuses their responses.
  */
 const asking = loadingSite.then((loaded) => askEarly(loaded, named)).catch(() => undefined)
-const [site, translation] = await Promise.all([
-  loadingSite.catch(() => undefined),
-  openTranslation(TEXTS, loadTexts),
-])
-const { language, texts } = translation
-// Formatting a date is slow the first time, so do it now, while the page is only waiting for the client.
-void isDrawn().then(() => writeTime(language(), Date.now()))
 
 /** Tells a waiting voter that the network is busy. */
-function onBusy(): void {
+function tellBusy({ texts, frame }: Visit): void {
   const line = document.querySelector('.waiting:not([hidden])')
   if (line === null || line.textContent === texts().busy) return
   line.textContent = texts().busy
-  visit.frame.say(texts().busy)
+  frame.say(texts().busy)
 }
 
 /** Maximum bytes of a request that outlasts its page. Browsers allow 64 KiB for all such requests together. */
@@ -75,53 +69,65 @@ function outlasting(send: Fetch): Fetch {
   }
 }
 
-const open = async (): Promise<VotersClient> => {
+async function openClient(visit: Visit, site: LoadedSite | undefined): Promise<VotersClient> {
   const settings = site ?? (await loadSite())
   const options = clientOptions(settings)
   const own = ownNodeOf(settings, document.baseURI)
   const [{ openVoter, isPractice }, send, { genesis }] = await Promise.all([loaded(), asking, options])
+  const onBusy = (): void => tellBusy(visit)
   const voter = await openVoter({ ...(await options), ...own, onBusy, fetch: outlasting(send ?? fetch) })
   // The client accepts only answers that are certified under this genesis file.
   visit.isPractice = isPractice(genesis)
   if (visit.isPractice) visit.frame.markPractice()
   return voter
 }
-let opened: Promise<VotersClient> | undefined
-const visit: Visit = createVisit({
-  language,
-  texts,
-  common: () => commonTexts(language()),
-  addTexts: translation.add,
-  frame: createFrame(site ?? {}, language, translation.choose),
-  ownBallots: openOwnBallots(),
-  enrolments: {
-    open: async (election, exchange) => {
-      const isExchanged = await hasExchange(
-        election,
-        async (uuid) => (await visit.voter()).exchanges?.(uuid) ?? [],
-        exchange !== undefined || visit.exchangeHints?.includes(election.uuid),
-      )
-      if (!isExchanged && !needsEnrolment(site, election)) return undefined
-      const { openEnrolment } = await loadedEnrolment()
-      return openEnrolment(visit, election, {
-        addresses: site?.enrolment ?? [],
-        hasExchange: isExchanged,
-        exchange: isExchanged ? exchange : undefined,
-      })
+
+async function openVisit(): Promise<Visit> {
+  const [site, translation] = await Promise.all([
+    loadingSite.catch(() => undefined),
+    openTranslation(TEXTS, loadTexts),
+  ])
+  const { language, texts } = translation
+  // Formatting a date is slow the first time, so do it now, while the page is only waiting for the client.
+  void isDrawn().then(() => writeTime(language(), Date.now()))
+  let opened: Promise<VotersClient> | undefined
+  const visit: Visit = createVisit({
+    language,
+    texts,
+    common: () => commonTexts(language()),
+    addTexts: translation.add,
+    frame: createFrame(site ?? {}, language, translation.choose),
+    ownBallots: openOwnBallots(),
+    enrolments: {
+      open: async (election, exchange) => {
+        const isExchanged = await hasExchange(
+          election,
+          async (uuid) => (await visit.voter()).exchanges?.(uuid) ?? [],
+          exchange !== undefined || visit.exchangeHints?.includes(election.uuid),
+        )
+        if (!isExchanged && !needsEnrolment(site, election)) return undefined
+        const { openEnrolment } = await loadedEnrolment()
+        return openEnrolment(visit, election, {
+          addresses: site?.enrolment ?? [],
+          hasExchange: isExchanged,
+          exchange: isExchanged ? exchange : undefined,
+        })
+      },
+      hasDesks: site?.enrolment !== undefined,
     },
-    hasDesks: site?.enrolment !== undefined,
-  },
-  voter: () => {
-    opened ??= open()
-    opened.catch(() => {
-      opened = undefined
-    })
-    return opened
-  },
-})
+    voter: () => {
+      opened ??= openClient(visit, site)
+      opened.catch(() => {
+        opened = undefined
+      })
+      return opened
+    },
+  })
+  return visit
+}
 
 /** Opens the election that a link names, with the voting code filled in. */
-function follow(hash: string): Promise<void> {
+function follow(visit: Visit, hash: string): Promise<void> {
   return visit.begin(async () => {
     if (isFromLogIn(hash)) return (await loadedEnrolment()).takeLogIn(hash)
     const parsed = (await loaded()).parseLetterLink(hash)
@@ -134,10 +140,15 @@ function follow(hash: string): Promise<void> {
   })
 }
 
-// Handles the case in which the voter scans a letter's QR code while the page is already open in the same
-// window.
-addEventListener('hashchange', () => {
-  if (location.hash !== '') void follow(takeLink())
+// A server that still sends the headers of an earlier export forbids the style inside the page.
+const style = document.querySelector('style')
+if (style?.sheet === null) style.after(element('link', { rel: 'stylesheet', href: style.dataset.file ?? '' }))
+
+// This module must not await at its top level (`scripts/build/few-files.ts`).
+void openVisit().then((visit) => {
+  // The voter may scan a letter's QR code while the page is already open in the same window.
+  addEventListener('hashchange', () => {
+    if (location.hash !== '') void follow(visit, takeLink())
+  })
+  return link === '' ? visit.restore() : follow(visit, link)
 })
-if (link === '') await visit.restore()
-else await follow(link)

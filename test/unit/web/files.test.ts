@@ -5,7 +5,7 @@
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { SiteOptions } from '../../../node/web/files.ts'
+import { SITE_WITH_GENESIS_BYTES_MAX, type SiteOptions } from '../../../node/web/files.ts'
 import { parseSite, type SiteFile, siteFiles } from '../../../node/web/index.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 
@@ -36,10 +36,22 @@ describe('the files of a site', () => {
       'site.json',
       'vote-ABCD2345.js',
     ])
-    assert.deepEqual(JSON.parse(Buffer.from(files.get('site.json')!.content).toString()), SITE)
+    assert.deepEqual(JSON.parse(Buffer.from(files.get('site.json')!.content).toString()), {
+      ...SITE,
+      genesis: '\x01\x02',
+    })
     assert.deepEqual(files.get('genesis.json')!.content, Uint8Array.of(1, 2))
     assert.equal(Buffer.from(files.get('vote-ABCD2345.js')!.brotli!).toString(), 'short')
     assert.equal(files.get('index.html')!.brotli, undefined)
+  })
+
+  it('have the genesis file in the settings only if it fits, and is text', async () => {
+    const copyOf = async (genesis: Uint8Array): Promise<string | undefined> =>
+      JSON.parse(Buffer.from((await someFiles({ genesis })).get('site.json')!.content).toString()).genesis
+    const longest = 'a'.repeat(SITE_WITH_GENESIS_BYTES_MAX - JSON.stringify({ ...SITE, genesis: '' }).length)
+    assert.equal(await copyOf(Buffer.from(longest)), longest)
+    assert.equal(await copyOf(Buffer.from(`${longest}a`)), undefined)
+    assert.equal(await copyOf(Uint8Array.of(0xff)), undefined)
   })
 
   it('tell the pages to load the checkpoint only if the validators have changed', async () => {

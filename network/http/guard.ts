@@ -16,21 +16,12 @@ import {
 interface Held {
   /** Number of pipelined requests that wait for an earlier request to be answered. */
   waiting: number
-  /**
-   * A running total of how many bytes the body pieces fell short of `MIN_BODY_PIECE_BYTES`. Pieces above that
-   * size reduce the total.
-   */
-  missing: number
+  readonly allowsPiece: (bytes: number) => boolean
 }
 
 /**
  * Limits the sockets and requests of a server. The server's request handler must already be attached. Pass
  * `accepting` if another server accepts the sockets for `server`.
- *
- * The handler is called for a pipelined request only after the earlier requests have been answered. The
- * reason is that on Node.js 20, a waiting response gets no `close` event when its connection ends. If the
- * handler were called sooner, it would never learn that the connection had ended, and the request would stay
- * queued for ever.
  */
 export function guardHttp(
   server: Server,
@@ -38,6 +29,18 @@ export function guardHttp(
   accepting: NetServer = server,
 ): void {
   shareSockets(accepting, maxSockets)
+  guardRequests(server)
+}
+
+/**
+ * Like {@link guardHttp}, for a server that limits its sockets itself.
+ *
+ * The handler is called for a pipelined request only after the earlier requests have been answered. The
+ * reason is that on Node.js 20, a waiting response gets no `close` event when its connection ends. If the
+ * handler were called sooner, it would never learn that the connection had ended, and the request would stay
+ * queued for ever.
+ */
+export function guardRequests(server: Server): void {
   // Stop Node.js from answering by itself when a request has no `Host` header or an unknown `Expect` header.
   // Those answers would be queued without any limit.
   Object.assign(server, { requireHostHeader: false })
@@ -47,7 +50,10 @@ export function guardHttp(
   server.removeAllListeners('request').on('request', (request, response) => {
     const { socket } = request
     const isFirst = response.socket !== null
-    const held = (isFirst ? undefined : connections.get(socket)) ?? { waiting: 0, missing: 0 }
+    const held = (isFirst ? undefined : connections.get(socket)) ?? {
+      waiting: 0,
+      allowsPiece: createPieceLimit(),
+    }
     connections.set(socket, held)
     limitPieces(request, held)
     // Read the rest of an unread body here. If Node.js discarded it, `limitPieces` would not see its pieces.
@@ -65,13 +71,21 @@ export function guardHttp(
   })
 }
 
+/** Returns a function that takes the size of each piece of a body, and refuses if too many are tiny. */
+export function createPieceLimit(): (bytes: number) => boolean {
+  let missing = 0
+  return (bytes) => {
+    missing = Math.max(0, missing + MIN_BODY_PIECE_BYTES - bytes)
+    return missing <= MAX_MISSING_PIECE_BYTES
+  }
+}
+
 /** Ends the connection if a body keeps arriving in tiny pieces, whether they are chunks or packets. */
 function limitPieces(request: IncomingMessage, held: Held): void {
   const { socket } = request
   const push = request.push.bind(request)
   request.push = (piece: Uint8Array | null) => {
-    if (piece !== null) held.missing = Math.max(0, held.missing + MIN_BODY_PIECE_BYTES - piece.length)
-    if (held.missing > MAX_MISSING_PIECE_BYTES && !socket.destroyed) cut(socket)
+    if (piece !== null && !held.allowsPiece(piece.length) && !socket.destroyed) cut(socket)
     return !socket.destroyed && push(piece)
   }
 }

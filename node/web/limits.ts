@@ -9,14 +9,11 @@ export const MAX_DESKS = 32
 export const MAX_TEXT_LENGTH = 256
 
 // ---- connections ----------------------------------------------------------------------------------------------------
-/**
- * Maximum number of connections. A browser opens up to six, so over a thousand browsers can load the page at
- * the same moment. A low limit of open files lowers it (`../open-files.ts`).
- */
+/** Maximum number of connections. A low limit of open files lowers it (`../open-files.ts`). */
 export const MAX_CONNECTIONS = 8192
 /** Maximum number of connections at the port for ACME, which only answers challenges and redirects. */
 export const MAX_CHALLENGE_CONNECTIONS = 1024
-/** The share of the maximum at which the server starts to close idle connections. */
+/** The share of a lowered maximum above which a port is crowded. */
 export const CROWDED_SHARE = 0.5
 /**
  * Maximum share of the connections for one client host (IP address). The limit is high because all voters in
@@ -25,22 +22,71 @@ export const CROWDED_SHARE = 0.5
 export const MAX_HOST_SHARE = 0.5
 /** How long to wait before the next attempt to open a port. */
 export const PORT_RETRY_MS = 2000
-/** How long an idle connection stays open for the browser's next request. */
-export const KEEP_ALIVE_MS = 10_000
+/** How long a TLS handshake may take. */
+export const HANDSHAKE_MS = 10_000
 /** Maximum bytes of a request's headers. Browsers send about 1 KiB, and the pages set no cookies. */
 export const MAX_HEADER_BYTES: number = 8 * 1024
-/** How long a request's headers may take to arrive. The headers fit into one packet. */
-export const HEADERS_TIMEOUT_MS = 10_000
 /**
- * How long a whole request may take to arrive: enough for the largest batch of ballots on a slow mobile
- * connection.
+ * Maximum bytes of one write with TLS: one record. A connection keeps a buffer as large as its largest write,
+ * so a script that is written at once would more than double its memory.
  */
-export const REQUEST_TIMEOUT_MS = 60_000
+export const TLS_CHUNK_BYTES = 16_000
+/** Maximum bytes of one write without TLS. Each write shows that the client still reads. */
+export const PLAIN_CHUNK_BYTES: number = 128 * 1024
+
+export interface ConnectionLimits {
+  readonly maxConnections: number
+  /** Maximum number of connections before idle ones are closed. With TLS, each needs about 90 kB. */
+  readonly crowdedConnections: number
+  /** Maximum number of requests beside the first of each connection, over all connections. */
+  readonly maxParallelCalls: number
+  /** How long an idle connection stays open: while a voter reads, and less than routers remember it. */
+  readonly idleMs: number
+  /** How long it stays open at a crowded port: long enough for the next request of a page that loads. */
+  readonly crowdedIdleMs: number
+  /** How long a client may take to read its last answer and leave, after GOAWAY. */
+  readonly lingerMs: number
+  /** How long headers of HTTP/1.1, or the answer to the settings of HTTP/2, may take: one packet. */
+  readonly headersMs: number
+  /** How long a whole request may take to arrive: enough for a batch of ballots on a slow connection. */
+  readonly requestMs: number
+  /** How long a client may take to read one chunk, or to open its window for it. */
+  readonly silenceMs: number
+  /** How long the server waits between two checks of the time limits and the counts of frames. */
+  readonly checkMs: number
+}
+
+export const CONNECTION_LIMITS: ConnectionLimits = {
+  maxConnections: MAX_CONNECTIONS,
+  crowdedConnections: 1536,
+  maxParallelCalls: 4096,
+  idleMs: 180_000,
+  crowdedIdleMs: 5000,
+  lingerMs: 10_000,
+  headersMs: 10_000,
+  requestMs: 60_000,
+  silenceMs: 90_000,
+  checkMs: 1000,
+}
+
+// ---- one connection with HTTP/2 -------------------------------------------------------------------------------------
+/** Maximum number of open requests. Clients assume this number until they know the server's settings. */
+export const MAX_STREAMS = 100
+/** Maximum number of reset streams between two checks. A page that closes resets all of its streams. */
+export const MAX_RESETS: number = 2 * MAX_STREAMS
+/** Maximum number of PING, SETTINGS and GOAWAY frames between two checks. Some proxies ping at each reset. */
+export const MAX_CONTROL_FRAMES: number = MAX_STREAMS
 /**
- * How long a connection may be silent before it is closed. The node produces every answer in less time than
- * this.
+ * Maximum bytes between two checks that belong to no request. It exceeds a flow-control window, because that
+ * much of a body may be on its way when its stream is reset.
  */
-export const SILENCE_MS = 90_000
+export const MAX_OVERHEAD_BYTES: number = 96 * 1024
+/** Maximum number of a request's header fields. Each cookie of a parent domain is one. */
+export const MAX_HEADER_FIELDS = 128
+/** Maximum memory of a session: enough for the headers and one unsent chunk of each stream. */
+export const MAX_SESSION_MEGABYTES = 3
+
+// ---- unread answers -------------------------------------------------------------------------------------------------
 /**
  * How long a browser may take to read an answer other than an election's archive: enough for a megabyte on
  * the slowest connection.
@@ -55,7 +101,7 @@ export const MAX_UNREAD_BYTES: number = 256 * 1024 * 1024
 export const MAX_UNREAD_HOST_BYTES: number = MAX_UNREAD_BYTES / 4
 /**
  * Answers up to this size do not count towards the limits on unread bytes, so they are never refused. The
- * memory that they use is still bounded, because a connection holds only one answer at a time.
+ * memory that they use is still bounded, by the limits on connections and parallel requests.
  */
 export const SMALL_ANSWER_BYTES: number = 64 * 1024
 

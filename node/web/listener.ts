@@ -1,21 +1,24 @@
 /**
- * Creates the HTTP or HTTPS server, with a limit on the number of connections and a timeout for each phase of
- * a request.
+ * Opens a port: HTTP/1.1 without TLS, and with TLS also HTTP/2. ALPN chooses between the two. The option
+ * `allowHTTP1` of `node:http2` would do that, too, but on Node.js 20 it ignores the limits for HTTP/1.1.
  */
-import { createServer, type RequestListener, type Server } from 'node:http'
-import { createServer as createTlsServer } from 'node:https'
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http'
+import { createServer as createTlsServer, type Server as TlsServer } from 'node:https'
 import type { AddressInfo, Socket } from 'node:net'
-import { guardHttp, hostOfIp } from '../../network/index.ts'
+import type { SecureContextOptions, TLSSocket } from 'node:tls'
+import { guardRequests } from '../../network/index.ts'
 import type { Certificate } from './certificate.ts'
+import type { CallHandler, CallWire } from './connections/call.ts'
+import type { WebConnection } from './connections/connection.ts'
+import { Http2Control } from './connections/http2.ts'
+import { ConnectionTable } from './connections/table.ts'
 import {
-  CROWDED_SHARE,
-  HEADERS_TIMEOUT_MS,
-  KEEP_ALIVE_MS,
-  MAX_CONNECTIONS,
+  CONNECTION_LIMITS,
+  type ConnectionLimits,
+  HANDSHAKE_MS,
   MAX_HEADER_BYTES,
-  MAX_HOST_SHARE,
-  REQUEST_TIMEOUT_MS,
-  SILENCE_MS,
+  PLAIN_CHUNK_BYTES,
+  TLS_CHUNK_BYTES,
 } from './limits.ts'
 import { parseHttpListen } from './listen.ts'
 
@@ -31,29 +34,6 @@ export interface Listener {
   readonly close: () => Promise<void>
 }
 
-/** Limits of a connection, with the names that Node.js gives them. */
-export interface ConnectionLimits {
-  readonly maxConnections: number
-  readonly maxHeaderSize: number
-  readonly headersTimeout: number
-  readonly requestTimeout: number
-  readonly keepAliveTimeout: number
-  /** How often Node.js checks the time limits. */
-  readonly connectionsCheckingInterval: number
-  /** How long a connection may be silent. */
-  readonly silenceMs: number
-}
-
-const LIMITS: ConnectionLimits = {
-  maxConnections: MAX_CONNECTIONS,
-  maxHeaderSize: MAX_HEADER_BYTES,
-  headersTimeout: HEADERS_TIMEOUT_MS,
-  requestTimeout: REQUEST_TIMEOUT_MS,
-  keepAliveTimeout: KEEP_ALIVE_MS,
-  connectionsCheckingInterval: HEADERS_TIMEOUT_MS / 2,
-  silenceMs: SILENCE_MS,
-}
-
 /**
  * Listens at `place` (HOST:PORT), with TLS if there is a certificate. While the certificate is `awaited`, all
  * handshakes fail. Rejects with the system's error if it cannot listen.
@@ -61,77 +41,89 @@ const LIMITS: ConnectionLimits = {
 export async function listen(
   place: string,
   certificate: Certificate | 'awaited' | undefined,
-  handler: RequestListener,
+  handler: CallHandler,
   changes: Partial<ConnectionLimits> = {},
 ): Promise<Listener> {
-  const { maxConnections, ...limits } = { ...LIMITS, ...changes }
+  const limits = { ...CONNECTION_LIMITS, ...changes }
   const { host, port } = parseHttpListen(place)!
-  const pem = typeof certificate === 'object' ? pemOf(certificate) : {}
+  const options = {
+    maxHeaderSize: MAX_HEADER_BYTES,
+    headersTimeout: Math.min(limits.headersMs, limits.requestMs),
+    requestTimeout: limits.requestMs,
+    keepAliveTimeout: limits.idleMs,
+    connectionsCheckingInterval: limits.checkMs,
+  }
   const tls =
-    certificate && createTlsServer({ ...limits, ...pem, handshakeTimeout: HEADERS_TIMEOUT_MS }, handler)
-  const server: Server = tls ?? createServer(limits, handler)
-  guardHttp(server, maxConnections)
-  server.timeout = limits.silenceMs
-  const counts = countConnections(server, maxConnections)
+    certificate &&
+    createTlsServer({
+      ...options,
+      ...(certificate !== 'awaited' && contextOf(certificate)),
+      ALPNProtocols: ['h2', 'http/1.1', 'http/1.0'],
+      handshakeTimeout: HANDSHAKE_MS,
+    })
+  const server: Server = tls ?? createServer(options)
+  const table = new ConnectionTable(limits, handler)
+  const connections = new WeakMap<Socket, WebConnection | undefined>()
+  // A TLS socket has the accepted socket as its `_parent`.
+  const connectionOf = (socket: Socket & { readonly _parent?: Socket | null }): WebConnection =>
+    connections.get(socket._parent ?? socket)!
+  server.on('connection', (socket: Socket) =>
+    connections.set(socket, table.accept(socket, tls ? TLS_CHUNK_BYTES : PLAIN_CHUNK_BYTES)),
+  )
+  server.on('request', (request, response) =>
+    table.serve(connectionOf(request.socket), wireOf(request, response)),
+  )
+  guardRequests(server)
+  if (tls !== undefined)
+    divertHttp2(tls, (socket) => {
+      const connection = connectionOf(socket)
+      connection.control = new Http2Control(limits, socket, connection, table)
+    })
   await new Promise<void>((resolve, reject) => {
     // The listener stays, because a connection that cannot be accepted is an error, too.
     server.on('error', reject)
     server.listen({ host, port, backlog: 1024 }, resolve)
   })
+  const checks = setInterval(() => table.check(), limits.checkMs).unref()
   return {
     port: (server.address() as AddressInfo).port,
-    ...counts,
-    renew: (next) => tls?.setSecureContext(pemOf(next)),
+    connections: () => table.size,
+    takeRefused: () => table.takeRefused(),
+    renew: (next) => tls?.setSecureContext(contextOf(next)),
     close: async () => {
+      clearInterval(checks)
       const closed = new Promise((resolve) => server.close(resolve))
-      server.closeAllConnections()
+      table.destroyAll()
       await closed
     },
   }
 }
 
-function pemOf({ cert, key }: Certificate): { readonly cert: Buffer; readonly key: Buffer } {
+function contextOf({ cert, key }: Certificate): SecureContextOptions {
   return { cert, key }
 }
 
-/**
- * Counts the open connections. Refuses a new connection if its client host already has too many. Closes idle
- * connections when the total reaches `CROWDED_SHARE` of `max`.
- */
-function countConnections(server: Server, max: number): Pick<Listener, 'connections' | 'takeRefused'> {
-  const hosts = new Map<string, number>()
-  let all = 0
-  let refused = 0
-  let crowdedAt = Number.NEGATIVE_INFINITY
-  server.on('connection', (socket: Socket) => {
-    const host = hostOfIp(socket.remoteAddress ?? '')
-    const ofHost = (hosts.get(host) ?? 0) + 1
-    // Exempt the loopback address from the limit, because all clients behind a local proxy appear to come
-    // from that address.
-    if (ofHost > MAX_HOST_SHARE * max && !isLocal(host)) socket.destroy()
-    // If the server is full, `guardHttp` has closed this connection or an older one.
-    if (socket.destroyed || all >= max) refused++
-    hosts.set(host, ofHost)
-    all++
-    socket.once('close', () => {
-      all--
-      const left = hosts.get(host)! - 1
-      if (left === 0) hosts.delete(host)
-      else hosts.set(host, left)
-    })
-    if (all < CROWDED_SHARE * max || performance.now() < crowdedAt + 1000) return
-    crowdedAt = performance.now()
-    server.closeIdleConnections()
+/** Gives the sockets that have chosen HTTP/2 to `serve`, and leaves the others to the server. */
+function divertHttp2(server: TlsServer, serve: (socket: TLSSocket) => void): void {
+  const http1 = server.listeners('secureConnection')
+  server.removeAllListeners('secureConnection').on('secureConnection', (socket: TLSSocket) => {
+    if (socket.alpnProtocol === 'h2') serve(socket)
+    else for (const listener of http1) listener.call(server, socket)
   })
-  const takeRefused = (): number => {
-    const count = refused
-    refused = 0
-    return count
-  }
-  return { connections: () => all, takeRefused }
 }
 
-/** Whether a client's address is this machine's loopback address, as it is behind a local proxy. */
-export function isLocal(host: string): boolean {
-  return /^(?:::ffff:)?127\./.test(host) || host === '::1' || host === '0:0:0:0'
+function wireOf(request: IncomingMessage, response: ServerResponse): CallWire {
+  return {
+    method: request.method ?? '',
+    url: request.url ?? '',
+    headers: request.headers,
+    body: request,
+    output: response,
+    respond: (status, headers, hasBody) => {
+      // Closing the connection saves reading the rest of a body that is too long.
+      response.writeHead(status, status === 413 ? { ...headers, connection: 'close' } : headers)
+      if (!hasBody) response.end()
+    },
+    reset: () => void response.destroy(),
+  }
 }

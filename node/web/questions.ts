@@ -3,9 +3,7 @@
  * same query at once, the node is asked only once. Short queries, ballots, envelopes and queries with long
  * answers wait in separate queues, so that no kind delays another.
  */
-import type { IncomingMessage, ServerResponse } from 'node:http'
-import { Readable } from 'node:stream'
-import { pipeline } from 'node:stream/promises'
+
 import { toHex } from '../../core/base/index.ts'
 import {
   type Answerer,
@@ -17,6 +15,7 @@ import {
   type WholeAnswer,
   wholeBody,
 } from '../../network/index.ts'
+import type { HttpCall } from './connections/call.ts'
 import { ANSWER_HEADERS } from './headers.ts'
 import {
   MAX_HELD_BYTES,
@@ -91,31 +90,26 @@ export class Questions {
   }
 
   /** Answers a request. `host` is a pseudonym of the client's address. */
-  async serve(
-    protocol: Protocol,
-    host: string,
-    request: IncomingMessage,
-    response: ServerResponse,
-  ): Promise<Outcome> {
-    if (request.method !== 'POST') {
-      response.writeHead(405, { ...HEADERS, allow: 'POST' }).end()
+  async serve(protocol: Protocol, host: string, call: HttpCall): Promise<Outcome> {
+    if (call.method !== 'POST') {
+      call.send(405, { ...HEADERS, allow: 'POST' })
       return 'invalid'
     }
     let isDisplaced = false
     const end = (): void => {
       isDisplaced = true
-      response.destroy()
+      call.abort()
     }
     const held = { host, end }
     const take = (bytes: number): boolean => !isDisplaced && this.#room.take(held, bytes)
     try {
-      const body = await readBody(request, PROTOCOL_LIMITS[protocol].requestBytes, take)
+      const body = await readBody(call, PROTOCOL_LIMITS[protocol].requestBytes, take)
       if (body === 'too-long') {
-        response.writeHead(413, { ...HEADERS, connection: 'close' }).end()
+        call.send(413, HEADERS)
         return 'invalid'
       }
-      const isAnswered = body !== 'no-room' && (await this.#answer({ protocol, host, body, response }))
-      if (!isAnswered) refuseBusy(response)
+      const isAnswered = body !== 'no-room' && (await this.#answer({ protocol, host, body, call }))
+      if (!isAnswered) refuseBusy(call)
       return isAnswered ? 'done' : 'busy'
     } catch (error) {
       if (isDisplaced) return 'busy'
@@ -142,28 +136,27 @@ export class Questions {
    * Sends the answer. Returns false if the queue is too long, or if clients have left too many bytes unread.
    */
   async #answer(question: Question): Promise<boolean> {
-    const { protocol, host, response } = question
+    const { protocol, host, call } = question
     if (LONG.has(protocol) && !isForOneTransaction(question)) return this.#stream(question)
     const answer = await this.#whole(question)
-    if (answer === undefined || !this.unread.admit(host, answer.length, response)) return false
-    response.writeHead(200, { ...HEADERS, 'content-length': answer.length }).end(answer)
+    if (answer === undefined || !this.unread.admit(host, answer.length, call)) return false
+    call.send(200, HEADERS, answer)
     return true
   }
 
-  async #stream({ protocol, host, body, response }: Question): Promise<boolean> {
-    const signal = signalOf(response)
-    const leave = await this.#lines.long.enter(host, signal, () => response.destroy())
+  async #stream({ protocol, host, body, call }: Question): Promise<boolean> {
+    const signal = signalOf(call)
+    const leave = await this.#lines.long.enter(host, signal, call.abort)
     if (leave === undefined) return false
     // Archives get no time limit here, because the node itself enforces a minimum download speed for them
     // (`../peers/archive-answer.ts`).
-    const timer = protocol === 'archive' ? undefined : setTimeout(() => response.destroy(), READING_MS)
+    const timer = protocol === 'archive' ? undefined : setTimeout(call.abort, READING_MS)
     const chunks = (ended: AbortSignal): AsyncIterable<Uint8Array> =>
       this.#asker.ask(protocol, host, body, ended)
     try {
-      response.writeHead(200, HEADERS)
       // Ignore failures here, because the node's thread logs them.
       const frames = answerBody(protocol, chunks, { signal, onFailure: () => undefined })
-      await pipeline(Readable.from(frames, { objectMode: false }), response)
+      await call.stream(HEADERS, frames)
       return true
     } finally {
       clearTimeout(timer)
@@ -173,7 +166,7 @@ export class Questions {
 
   /** Returns the whole answer in frames, ready to send, or undefined if the queue is too long. */
   async #whole(question: Question): Promise<Uint8Array | undefined> {
-    const { protocol, host, body, response } = question
+    const { protocol, host, body, call } = question
     const key =
       SHARED.has(protocol) || isForOneTransaction(question) ? `${protocol} ${toHex(body)}` : undefined
     const known = key === undefined ? undefined : this.#shared.known(key)
@@ -182,20 +175,22 @@ export class Questions {
     if (leave === undefined) return undefined
     try {
       const shared = key && (await this.#shared.get(key, () => this.#unlessRefused(question)))
-      if (shared || response.destroyed) return shared || undefined
+      if (shared || call.isClosed) return shared || undefined
       const { answer, cancel } = this.#asker.askWhole(protocol, host, body)
-      response.once('close', cancel)
+      call.onClose(cancel)
+      call.hasBallot = LINES[protocol] === 'ballots'
       return bodyOf(protocol, await answer)
     } finally {
+      call.hasBallot = false
       leave()
     }
   }
 
-  #enter({ protocol, host, response }: Question): Leave | Promise<Leave | undefined> {
+  #enter({ protocol, host, call }: Question): Leave | Promise<Leave | undefined> {
     const name = LINES[protocol] ?? 'short'
     // The sender controls how long these take. So the queue may cancel them to make room for another host.
-    const end = name === 'ballots' || name === 'watch' ? () => void response.destroy() : undefined
-    return this.#lines[name].enterNow(host, end) ?? this.#lines[name].enter(host, signalOf(response), end)
+    const end = name === 'ballots' || name === 'watch' ? call.abort : undefined
+    return this.#lines[name].enterNow(host, end) ?? this.#lines[name].enter(host, signalOf(call), end)
   }
 
   /**
@@ -214,7 +209,7 @@ interface Question {
   readonly protocol: Protocol
   readonly host: string
   readonly body: Uint8Array
-  readonly response: ServerResponse
+  readonly call: HttpCall
 }
 
 /** Whether a query names one transaction. Its answer is shared, because all voters load the same files. */
@@ -226,38 +221,39 @@ function bodyOf(protocol: Protocol, answer: WholeAnswer): Uint8Array {
   return Buffer.concat(wholeBody(protocol, answer))
 }
 
-/** Returns a signal that aborts if the client leaves. Signals are costly, so only waiting queries have one. */
-function signalOf(response: ServerResponse): AbortSignal {
+/** Returns a signal that aborts when the call closes. Signals are costly, so only waiting queries have one. */
+function signalOf(call: HttpCall): AbortSignal {
   const closed = new AbortController()
-  if (response.destroyed) closed.abort()
-  response.once('close', () => response.writableFinished || closed.abort())
+  call.onClose(() => closed.abort())
   return closed.signal
 }
 
 /** Tells a client to try again later. The client library of psephos then asks another node. */
-export function refuseBusy(response: ServerResponse): void {
-  response.writeHead(503, { ...HEADERS, 'retry-after': String(RETRY_AFTER_S), 'content-length': 0 }).end()
+export function refuseBusy(call: HttpCall): void {
+  call.send(503, { ...HEADERS, 'retry-after': String(RETRY_AFTER_S) })
 }
 
 /** Reads a request's body of at most `maxBytes`, as long as `take` grants memory for it. */
 async function readBody(
-  request: IncomingMessage,
+  call: HttpCall,
   maxBytes: number,
   take: (bytes: number) => boolean,
 ): Promise<Uint8Array | 'too-long' | 'no-room'> {
-  if (Number(request.headers['content-length'] ?? 0) > maxBytes) return 'too-long'
+  if (Number(call.headers['content-length'] ?? 0) > maxBytes) return 'too-long'
   return new Promise((resolve, reject) => {
     const parts: Uint8Array[] = []
     let length = 0
     const onData = (part: Uint8Array): void => {
       length += part.length
-      if (length <= maxBytes && take(Math.max(part.length, MIN_HELD_PART_BYTES))) return void parts.push(part)
-      request.off('data', onData).pause()
+      // Copy the part, because with HTTP/2 it would keep all bytes in memory that were read with it.
+      if (length <= maxBytes && take(Math.max(part.length, MIN_HELD_PART_BYTES)))
+        return void parts.push(new Uint8Array(part))
+      call.body.off('data', onData)
       parts.length = 0
       resolve(length > maxBytes ? 'too-long' : 'no-room')
     }
-    request.on('data', onData)
-    request.on('end', () => resolve(parts.length === 1 ? parts[0]! : Buffer.concat(parts)))
-    request.on('close', () => request.readableEnded || reject(new Error('the client has left')))
+    call.body.on('data', onData)
+    call.body.on('end', () => resolve(parts.length === 1 ? parts[0]! : Buffer.concat(parts)))
+    call.onClose(() => call.body.readableEnded || reject(new Error('the client has left')))
   })
 }

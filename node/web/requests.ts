@@ -3,10 +3,10 @@
  * (`api/`).
  */
 import { hash } from 'node:crypto'
-import type { IncomingMessage, ServerResponse } from 'node:http'
-import { isIP, type Socket } from 'node:net'
+import { isIP } from 'node:net'
 import { hostOfIp, WEB_PROTOCOLS, webPath } from '../../network/index.ts'
 import type { Api } from './api/addresses.ts'
+import type { CallConnection, CallHandler, HttpCall } from './connections/call.ts'
 import type { Headers } from './headers.ts'
 import { type Outcome, type Questions, refuseBusy } from './questions.ts'
 import { type ReadyFile, sendFile } from './static.ts'
@@ -45,27 +45,27 @@ export interface Site {
 }
 
 /** Returns the function that answers all requests. */
-export function createHandler(site: Site): (request: IncomingMessage, response: ServerResponse) => void {
+export function createHandler(site: Site): CallHandler {
   const { networkId, address, count } = site
   const protocols = new Map(WEB_PROTOCOLS.map((protocol) => [webPath(networkId, protocol), protocol]))
   const base = address === undefined ? '/' : new URL(address).pathname.replace(/\/*$/, '/')
 
-  return (request, response) => {
-    const path = pathBelow(base, request.url ?? '')
+  return (call) => {
+    const path = pathBelow(base, call.url)
     if (ENCODED_HASH.test(path) && !path.startsWith(API)) {
-      response.writeHead(303, { ...site.headers, 'cache-control': 'no-store', location: base }).end()
+      call.send(303, { ...site.headers, 'cache-control': 'no-store', location: base })
       return count('file', 'done')
     }
     const protocol = protocols.get(path)
     const kind = protocol !== undefined ? 'question' : path.startsWith(API) ? 'api' : 'file'
     const answered =
       protocol === undefined
-        ? serveFile(site, path, request, response)
-        : site.questions.serve(protocol, nameOf(site, request), request, response)
+        ? serveFile(site, path, call)
+        : site.questions.serve(protocol, nameOf(site, call), call)
     answered.then(
       (outcome) => count(kind, outcome),
       () => {
-        response.destroy()
+        call.abort()
         count(kind, 'failed')
       },
     )
@@ -78,14 +78,9 @@ function pathBelow(base: string, url: string): string {
   return path.startsWith(base) ? path.slice(base.length) : path.replace(/^\//, '')
 }
 
-async function serveFile(
-  site: Site,
-  path: string,
-  request: IncomingMessage,
-  response: ServerResponse,
-): Promise<Outcome> {
+async function serveFile(site: Site, path: string, call: HttpCall): Promise<Outcome> {
   const { files, headers, home, api, questions } = site
-  const isRead = request.method === 'GET' || request.method === 'HEAD'
+  const isRead = call.method === 'GET' || call.method === 'HEAD'
   const file = files.get(path === '' ? 'index.html' : path) ?? (await translationsAt(home, path, headers))
   const found = path.startsWith(API)
     ? await api(path.slice(API.length), isRead)
@@ -93,38 +88,38 @@ async function serveFile(
   if (found !== undefined && (isRead || found.status !== 200)) {
     // Count the site's own files as 0 unread bytes, because they stay in memory anyway.
     const bytes = found.file === files.get(path || 'index.html') ? 0 : found.file.content.length
-    if (!questions.unread.admit(nameOf(site, request), bytes, response)) {
-      refuseBusy(response)
+    if (!questions.unread.admit(nameOf(site, call), bytes, call)) {
+      refuseBusy(call)
       return 'busy'
     }
-    sendFile(found.file, request, response, found.status)
+    sendFile(found.file, call, found.status)
     return found.status === 200 ? 'done' : found.status === 503 ? 'busy' : 'invalid'
   }
   const text = { ...headers, 'content-type': 'text/plain; charset=utf-8', 'cache-control': 'no-store' }
-  if (found === undefined) response.writeHead(404, text).end('There is no such page.\n')
-  else response.writeHead(405, { ...text, allow: 'GET, HEAD' }).end('This page can only be read.\n')
+  if (found === undefined) call.send(404, text, 'There is no such page.\n')
+  else call.send(405, { ...text, allow: 'GET, HEAD' }, 'This page can only be read.\n')
   return 'invalid'
 }
 
 /** The host of each connection's last request, with its pseudonym. */
-const names = new WeakMap<Socket, { readonly host: string; readonly name: string }>()
+const names = new WeakMap<CallConnection, { readonly host: string; readonly name: string }>()
 
 /** Returns a pseudonym for the client's IP address. The pseudonym does not reveal the address. */
-function nameOf({ secret, isProxied }: Site, request: IncomingMessage): string {
-  const host = hostOf(request, isProxied)
-  const known = names.get(request.socket)
+function nameOf({ secret, isProxied }: Site, call: HttpCall): string {
+  const host = (isProxied ? forwardedHost(call) : undefined) ?? call.connection.host
+  const known = names.get(call.connection)
   if (known?.host === host) return known.name
   // A shortened hash cannot be extended, so it needs no HMAC, which costs several times as much.
   const name = `web-${hash('sha256', `${secret} ${host}`).slice(0, 16)}`
-  names.set(request.socket, { host, name })
+  names.set(call.connection, { host, name })
   return name
 }
 
-/** Returns the client's host. Behind a proxy, that is the last entry of `x-forwarded-for`. */
-function hostOf({ headers, socket }: IncomingMessage, isProxied: boolean): string {
-  const forwarded = isProxied
-    ? [headers['x-forwarded-for'] ?? []].flat().join(',').split(',').at(-1)?.trim()
-    : ''
+/** Returns the host in the last entry of `x-forwarded-for`. Some proxies add the client's port to it. */
+function forwardedHost({ headers }: HttpCall): string | undefined {
+  const entries = String(headers['x-forwarded-for'] ?? '')
+  const last = entries.slice(entries.lastIndexOf(',') + 1).trim()
+  const address = isIP(last) === 0 ? last.replace(/:\d{1,5}$/, '').replace(/^\[(.*)\]$/, '$1') : last
   // Accept only an IP address, because the client controls the header if the proxy does not append to it.
-  return hostOfIp(forwarded !== undefined && isIP(forwarded) !== 0 ? forwarded : (socket.remoteAddress ?? ''))
+  return isIP(address) === 0 ? undefined : hostOfIp(address)
 }

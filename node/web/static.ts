@@ -2,8 +2,9 @@
  * Serves the pages' static files, which are compressed only once. A file's content is not sent if the
  * browser already has it cached.
  */
-import type { IncomingMessage, ServerResponse } from 'node:http'
+
 import { gzipSync } from 'node:zlib'
+import type { HttpCall } from './connections/call.ts'
 import type { SiteFile } from './files.ts'
 
 /** A file with its `gzip` content, for clients that do not accept Brotli. */
@@ -27,27 +28,16 @@ export function readyFiles(files: ReadonlyMap<string, SiteFile>): ReadonlyMap<st
 }
 
 /** Answers a request for a file. */
-export function sendFile(
-  file: ReadyFile,
-  request: IncomingMessage,
-  response: ServerResponse,
-  status = 200,
-): void {
+export function sendFile(file: ReadyFile, call: HttpCall, status = 200): void {
   const { etag, headers } = file
   const common = { ...headers, etag, vary: 'accept-encoding' }
-  if (status === 200 && isKnown(request.headers['if-none-match'], etag))
-    return void response.writeHead(304, common).end()
-  const taken = encodingsOf(request.headers['accept-encoding'])
+  if (status === 200 && isKnown(call.headers['if-none-match'], etag)) return void call.send(304, common)
+  const taken = encodingsOf(call.headers['accept-encoding'])
   const [encoding, content] =
     (file.brotli && taken.has('br') && (['br', file.brotli] as const)) ||
     (taken.has('gzip') && file.gzip && (['gzip', file.gzip] as const)) ||
     ([undefined, file.content] as const)
-  response.writeHead(status, {
-    ...common,
-    ...(encoding !== undefined && { 'content-encoding': encoding }),
-    'content-length': content.length,
-  })
-  response.end(request.method === 'HEAD' ? undefined : content)
+  call.send(status, encoding === undefined ? common : { ...common, 'content-encoding': encoding }, content)
 }
 
 /** Whether the `If-None-Match` header shows that the client has this content cached (RFC 9110, 13.1.2). */

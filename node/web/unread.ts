@@ -1,5 +1,5 @@
 /** Limits the memory used by answers that clients have not finished reading. */
-import type { ServerResponse } from 'node:http'
+import type { HttpCall } from './connections/call.ts'
 import { MAX_UNREAD_BYTES, MAX_UNREAD_HOST_BYTES, READING_MS, SMALL_ANSWER_BYTES } from './limits.ts'
 import { Room } from './request-queue.ts'
 
@@ -11,15 +11,14 @@ export class UnreadAnswers {
    * if the client reads too slowly. Returns false if the answer must not be sent, because it would exceed the
    * limits or the client has disconnected.
    */
-  admit(host: string, bytes: number, response: ServerResponse): boolean {
-    // A destroyed response emits no further `close`, so its bytes would never be freed.
-    if (response.destroyed) return false
+  admit(host: string, bytes: number, call: HttpCall): boolean {
+    if (call.isClosed) return false
     if (bytes <= SMALL_ANSWER_BYTES) return true
-    const held = { host, end: () => void response.destroy() }
+    const held = { host, end: call.abort }
     const counted = Math.min(bytes, MAX_UNREAD_HOST_BYTES)
     if (!this.#room.take(held, counted)) return false
     const timer = setTimeout(held.end, READING_MS)
-    response.once('close', () => {
+    call.onClose(() => {
       clearTimeout(timer)
       this.#room.give(held)
     })

@@ -4,7 +4,6 @@
  * queries about the chain (`thread-bridge.ts`).
  */
 import { randomBytes } from 'node:crypto'
-import type { RequestListener } from 'node:http'
 import { getPriority, setPriority } from 'node:os'
 import { parentPort, workerData } from 'node:worker_threads'
 import { OWN_HOST, type Site } from '../../client/site.ts'
@@ -13,6 +12,7 @@ import { systemClock } from '../clock.ts'
 import { createApi } from './api/addresses.ts'
 import { openReading } from './api/reading.ts'
 import type { Certificate } from './certificate.ts'
+import type { CallHandler } from './connections/call.ts'
 import { siteFiles } from './files.ts'
 import { siteHeaders } from './headers.ts'
 import { FIGURES_MS, MAX_CONNECTIONS, THREAD_NICENESS } from './limits.ts'
@@ -80,7 +80,7 @@ async function start(options: ThreadOptions): Promise<void> {
       })
   }
   port.on('message', (messages: readonly ToThread[]) => messages.forEach(take))
-  const ports = await openPorts(options, isProxied, (request, response) => handler(request, response))
+  const ports = await openPorts(options, isProxied, (call) => handler(call))
   const report = (): void => {
     const figures = { requests: [...counted], waiting: questions.waiting, ...ports.figures() }
     counted.clear()
@@ -95,7 +95,7 @@ async function start(options: ThreadOptions): Promise<void> {
 async function openPorts(
   { directory: home, settings, socketShare = 1 }: ThreadOptions,
   isProxied: boolean,
-  handler: RequestListener,
+  handler: CallHandler,
 ): Promise<{ readonly port: number; figures(): Omit<Figures, 'requests' | 'waiting'> }> {
   const opener = new PortOpener({ clock: systemClock, log })
   let listener: Listener | undefined

@@ -13,12 +13,12 @@ import { renewalIdOf } from '../../node/web/acme/renewal-info.ts'
 import { AcmeStore } from '../../node/web/acme/store.ts'
 import type { Certificate } from '../../node/web/certificate.ts'
 import type { AcmeSettings } from '../../node/web/index.ts'
-import { listen } from '../../node/web/listener.ts'
 import { keepCertificate } from '../../node/web/pages-certificate.ts'
 import { createManualClock } from '../support/basics/manual-clock.ts'
 import { inTemporaryDirectory } from '../support/basics/temporary-directory.ts'
+import { aTlsServer } from '../support/node/tls-server.ts'
 import { program, skipWithout } from '../support/programs/needs.ts'
-import { SERVER_CERTIFICATE, SERVER_KEY, withPebble } from '../support/programs/pebble.ts'
+import { SERVER_CERTIFICATE, withPebble } from '../support/programs/pebble.ts'
 import { reservePorts } from './ports.ts'
 import { type NodeProcess, requireBuild, startNode, until } from './processes.ts'
 import { nextCertificate } from './served-certificate.ts'
@@ -75,8 +75,7 @@ describe('a node with a certificate by ACME', () => {
     inTemporaryDirectory((home) =>
       withPebble(home, 45 * 86_400, async (pebble) => {
         const paths: string[] = []
-        const own = { cert: readFileSync(SERVER_CERTIFICATE), key: readFileSync(SERVER_KEY), expiresAt: 0 }
-        const proxy = await listen('127.0.0.1:0', own, proxyOf(pebble.acme, paths))
+        const proxy = await aTlsServer(proxyOf(pebble.acme, paths))
         const acme = { ...pebble.acme, directory: `https://127.0.0.1:${proxy.port}/dir` }
         const settings = { listen: '127.0.0.1:0', address: `https://${NAME}/`, acme }
         const clock = createManualClock(Date.now())

@@ -69,11 +69,7 @@ describe('psephos doctor', () => {
       ['awaited', 'certificate fail seen: 127.0.0.1 shows no usable certificate'],
       [undefined, 'pages fail seen: there are no pages of psephos'],
     ] as const) {
-      const { port, close } = await listen(
-        '127.0.0.1:0',
-        certificate,
-        (_, response) => void response.end('hi'),
-      )
+      const { port, close } = await listen('127.0.0.1:0', certificate, (call) => call.send(200, {}, 'hi'))
       const address = `${certificate ? 'https' : 'http'}://127.0.0.1:${port}/`
       await expectFindings([address], expected, 'health not-checked').finally(close)
     }

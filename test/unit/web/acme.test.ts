@@ -14,6 +14,7 @@ import { listen } from '../../../node/web/listener.ts'
 import type { Log } from '../../../node/web/messages.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
+import { aTlsServer } from '../../support/node/tls-server.ts'
 import { SERVER_CERTIFICATE, SERVER_KEY } from '../../support/programs/pebble.ts'
 
 const NAME = 'vote.town.example'
@@ -37,7 +38,7 @@ async function withAuthority(
   answer: RequestListener,
   use: (options: RenewalOptions) => Promise<void>,
 ): Promise<void> {
-  const { port, close } = await listen('127.0.0.1:0', ISSUED, answer)
+  const { port, close } = await aTlsServer(answer)
   const directory = `https://127.0.0.1:${port}/`
   const acme = { directory, agreeToTerms: true, trust: SERVER_CERTIFICATE, listen: '127.0.0.1:0' } as const
   const pages = { listen: '127.0.0.1:0', address: `https://${NAME}/`, acme }

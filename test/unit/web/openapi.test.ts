@@ -3,8 +3,7 @@ import { strict as assert } from 'node:assert'
 import { hash } from 'node:crypto'
 import { once } from 'node:events'
 import { mkdir, writeFile } from 'node:fs/promises'
-import { createServer, type IncomingMessage, type RequestOptions, request } from 'node:http'
-import type { AddressInfo } from 'node:net'
+import { type IncomingMessage, type RequestOptions, request } from 'node:http'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { unwrap } from '../../../core/base/index.ts'
@@ -19,6 +18,7 @@ import { createMetrics } from '../../../node/metrics/metrics.ts'
 import { startThread } from '../../../node/thread.ts'
 import { challengeHandler } from '../../../node/web/acme/challenges.ts'
 import { parseHttpListen, startWeb } from '../../../node/web/index.ts'
+import { listen } from '../../../node/web/listener.ts'
 import { openSite, type Site } from '../../simulator/elections/world/site.ts'
 import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { aDeclaredMayor } from '../../support/client/declared.ts'
@@ -170,9 +170,12 @@ describe('the OpenAPI document', () => {
   })
 
   it('describes the answers to a certificate authority', async () => {
-    const server = createServer(challengeHandler('https://town.example/', new Map([['open', 'answer']])))
-    await once(server.listen(0, '127.0.0.1'), 'listening')
-    await call(`http://127.0.0.1:${(server.address() as AddressInfo).port}`, [
+    const server = await listen(
+      '127.0.0.1:0',
+      undefined,
+      challengeHandler('https://town.example/', new Map([['open', 'answer']])),
+    )
+    await call(`http://127.0.0.1:${server.port}`, [
       ['/.well-known/acme-challenge/open', 200],
       ['/.well-known/acme-challenge/other', 404],
     ]).finally(() => server.close())

@@ -17,9 +17,9 @@ describe('a piece of a file', () => {
       yield Buffer.from('the piece')
     })
     const questions = new Questions(bridge)
-    const listener = await listen('127.0.0.1:0', undefined, (request, response) => {
+    const listener = await listen('127.0.0.1:0', undefined, (call) => {
       if (++arrived > voters) release()
-      void questions.serve('transactions', 'the hall', request, response)
+      void questions.serve('transactions', 'the hall', call)
     })
     const body = Buffer.from(encodeIds([new Uint8Array(32)]))
     const ask = async (): Promise<string> =>

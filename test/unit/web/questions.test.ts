@@ -32,10 +32,10 @@ describe("the questions of the pages' visitors", () => {
     bridge = aBridge(answer)
     questions = new Questions(bridge)
     const closed: Promise<unknown>[] = []
-    listener = await listen('127.0.0.1:0', undefined, (asked, response) => {
-      closed.push(once(response, 'close'))
-      const [, protocol, host] = asked.url!.split('/')
-      void questions.serve(protocol as Protocol, host!, asked, response)
+    listener = await listen('127.0.0.1:0', undefined, (call) => {
+      closed.push(new Promise<void>((resolve) => call.onClose(resolve)))
+      const [, protocol, host] = call.url.split('/')
+      void questions.serve(protocol as Protocol, host!, call)
     })
     return closed
   }

@@ -40,7 +40,7 @@ async function aWebSocketPort(): Promise<Running> {
 const SERVERS: Readonly<Record<string, () => Promise<Running>>> = {
   "a node's WebSocket port": aWebSocketPort,
   'the server of the pages': async () => {
-    const { port, close } = await listen('127.0.0.1:0', undefined, (_, response) => void response.end())
+    const { port, close } = await listen('127.0.0.1:0', undefined, (call) => call.send(200, {}))
     return { port, stop: close }
   },
   "the operator's server": async () => {

@@ -1,0 +1,126 @@
+/** One request and its answer, the same for HTTP/1.1 and HTTP/2. Handlers know nothing else of a connection. */
+import type { IncomingHttpHeaders, OutgoingHttpHeaders } from 'node:http'
+import type { Readable, Writable } from 'node:stream'
+
+export type CallHandler = (call: HttpCall) => void
+
+/** The parts of a call that depend on the version of HTTP. */
+export interface CallWire {
+  readonly method: string
+  readonly url: string
+  readonly headers: IncomingHttpHeaders
+  readonly body: Readable
+  readonly output: Writable
+  /** Sends the answer's head. Without `hasBody`, this ends the answer. */
+  respond(status: number, headers: OutgoingHttpHeaders, hasBody: boolean): void
+  /** Tells the client that no whole answer follows. */
+  reset(): void
+}
+
+/** The part of a connection that its calls use. */
+export interface CallConnection {
+  /** The client's IP address, or its network for IPv6. */
+  readonly host: string
+  /** Maximum bytes of one write. */
+  readonly chunkBytes: number
+  /** Calls `write` when the connection may write another chunk. */
+  pace(write: () => void): void
+}
+
+export class HttpCall {
+  readonly method: string
+  readonly url: string
+  readonly headers: IncomingHttpHeaders
+  readonly body: Readable
+  readonly connection: CallConnection
+  /** A handler sets this while the node works on a ballot. The connection then never makes room for others. */
+  hasBallot = false
+  readonly #wire: CallWire
+  readonly #listeners = new Set<() => void>()
+  #isClosed = false
+  #activeAt = performance.now()
+
+  constructor(wire: CallWire, connection: CallConnection) {
+    this.method = wire.method
+    this.url = wire.url
+    this.headers = wire.headers
+    this.body = wire.body
+    this.connection = connection
+    this.#wire = wire
+    wire.output.on('close', () => this.#close())
+  }
+
+  /** Whether the answer was sent, or can no longer be sent. */
+  get isClosed(): boolean {
+    return this.#isClosed
+  }
+
+  /** When the call began, or last wrote a chunk, by `performance.now()`. */
+  get activeAt(): number {
+    return this.#activeAt
+  }
+
+  /** Calls `listener` when the call closes, or at once if it is closed. */
+  onClose(listener: () => void): void {
+    if (this.#isClosed) listener()
+    else this.#listeners.add(listener)
+  }
+
+  /** Ends the call without a whole answer. */
+  readonly abort = (): void => {
+    if (this.#isClosed) return
+    this.#close()
+    this.#wire.reset()
+  }
+
+  /** Sends a whole answer, unless the call is closed. `content` must not change afterwards. */
+  send(status: number, headers: OutgoingHttpHeaders, content: Uint8Array | string = ''): void {
+    if (this.#isClosed) return
+    const bytes = typeof content === 'string' ? Buffer.from(content) : content
+    const hasBody = bytes.length > 0 && this.method !== 'HEAD'
+    const all = status === 304 ? headers : { ...headers, 'content-length': bytes.length }
+    this.#wire.respond(status, all, hasBody)
+    if (hasBody) this.#write(bytes)
+  }
+
+  /** Sends an answer as fast as the client reads it. Rejects if the call closes before the end. */
+  async stream(headers: OutgoingHttpHeaders, parts: AsyncIterable<Uint8Array>): Promise<void> {
+    let wake = (): void => undefined
+    this.onClose(() => wake())
+    if (!this.#isClosed) this.#wire.respond(200, headers, true)
+    for await (const part of parts) {
+      if (this.#isClosed) break
+      await new Promise<void>((resolve) => {
+        wake = resolve
+        this.#write(part, resolve)
+      })
+    }
+    if (this.#isClosed) throw new Error('the client has left')
+    this.#wire.output.end()
+  }
+
+  /** Writes `bytes` chunk by chunk, and then calls `onWritten`. Without `onWritten`, it ends the answer. */
+  #write(bytes: Uint8Array, onWritten?: () => void): void {
+    const { connection } = this
+    const { output } = this.#wire
+    let offset = 0
+    const writeChunk = (): void => {
+      if (this.#isClosed) return
+      this.#activeAt = performance.now()
+      const chunk = bytes.subarray(offset, offset + connection.chunkBytes)
+      offset += chunk.length
+      if (offset < bytes.length) output.write(chunk, () => connection.pace(writeChunk))
+      else if (onWritten === undefined) output.end(chunk)
+      else output.write(chunk, onWritten)
+    }
+    if (bytes.length <= connection.chunkBytes) writeChunk()
+    else connection.pace(writeChunk)
+  }
+
+  #close(): void {
+    if (this.#isClosed) return
+    this.#isClosed = true
+    for (const listener of this.#listeners) listener()
+    this.#listeners.clear()
+  }
+}

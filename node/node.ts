@@ -329,6 +329,8 @@ async function start(parts: Parts): Promise<void> {
       recheck.allow(mayVote)
     },
     isResting: () => rest.isResting && !recovery.needsAnswers,
+    isFlowing: () =>
+      parts.clock.monotonic() - chain.committedAt() < 2 * rest.heartbeatMs && !recovery.needsAnswers,
     onPoll: () => {
       parts.releases?.look()
       recovery.look()

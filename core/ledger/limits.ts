@@ -338,6 +338,10 @@ export const CHANGE_ACTS_PER_SPARE = 4
 export const CLOSING_NOTICE_MS = 1000
 /** How long a block must be overdue for a standstill. One failed proposer does not delay a block so long. */
 export const MIN_STANDSTILL_MS = 15_000
+/** How many heartbeats a slow heartbeat lasts (blocks/rest.ts). */
+export const SLOW_HEARTBEATS = 6
+/** Maximum length of a slow heartbeat. It and three failed proposers in a row make no standstill yet. */
+export const MAX_SLOW_HEARTBEAT_MS = 6000
 /** Maximum number of standstills that a record lists. */
 export const MAX_STANDSTILLS = 256
 

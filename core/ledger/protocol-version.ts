@@ -10,7 +10,7 @@
  *   smaller.
  */
 import { assert } from '../base/index.ts'
-import { MAX_BLOCK_MIXED, ROLL_ENTRIES_PER_POINT } from './limits.ts'
+import { MAX_BLOCK_MIXED, MAX_SLOW_HEARTBEAT_MS, ROLL_ENTRIES_PER_POINT, SLOW_HEARTBEATS } from './limits.ts'
 import type { TransactionKind } from './transactions/transaction.ts'
 import type { ElectionRecord } from './types.ts'
 
@@ -97,6 +97,8 @@ const BLOCK_RULES = {
   vacantSeats: 'hasReconciliation',
   /** A copy may name other trustees. That of an electorate needs a complete poll, and keeps its texts. */
   pollCopies: 'hasReconciliation',
+  /** Empty blocks are rarer while the network only waits for ballots or for a meeting's chair. */
+  slowHeartbeat: 'hasReconciliation',
 } as const
 
 /** The rules that an election follows from the upgrade on, whenever it was drafted. */
@@ -191,6 +193,15 @@ export function draftedAt({ safeguards }: Recorded): number {
 /** Returns how long a network of this protocol version may rest, in milliseconds; 0 if it never rests. */
 export function longestRestMs(version: number = OLDEST_VERSION): number {
   return numbered(version)?.rest?.restMs ?? 0
+}
+
+/** Returns the longest time between two blocks of a network that is awake, in milliseconds. */
+export function longestHeartbeatMs(
+  { heartbeatMs }: { readonly heartbeatMs: number },
+  version: number = OLDEST_VERSION,
+): number {
+  if (!numbered(version)?.[BLOCK_RULES.slowHeartbeat]) return heartbeatMs
+  return Math.max(heartbeatMs, Math.min(SLOW_HEARTBEATS * heartbeatMs, MAX_SLOW_HEARTBEAT_MS))
 }
 
 /** One version as a release knows it. */

@@ -154,7 +154,7 @@ export class Agreement {
       this.#latestVotes.hear(signed)
       return 'ignore'
     }
-    if (height > next) sync.noteHeight(from, height - 1)
+    sync.noteHeight(from, height - 1)
     // Ignore the message if the validator set of its height can still change, because the signer may lose its
     // seat. Check this before any `await`: afterwards the set could be final, but differ from the set that
     // authenticated the message.
@@ -254,6 +254,10 @@ export class Agreement {
   /** Takes note of an encoded statement that a relay has passed on, if this validator has signed it. */
   hearOwnVote(bytes: Uint8Array): void {
     this.#ownKey.hearEncoded(bytes)
+  }
+
+  slackMs(): number {
+    return this.#runner.slackMs()
   }
 
   ownVote(): Statement | undefined {

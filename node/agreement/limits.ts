@@ -29,15 +29,17 @@ export const CLOCK_LOOK_MS = 500
 export const BLOCK_INTERVAL_TRANSACTION_MS = 1
 /**
  * Further milliseconds for each ballot that became final in the last `RECENT_BALLOTS_MS`, beyond `CALM_BALLOTS`.
- * So from about ten ballots a second on, blocks are rare, and the processors are free for the voters' requests.
+ * So from about five ballots a second on, blocks are rare, and the processors are free for the voters' requests.
  */
-export const BLOCK_INTERVAL_BALLOT_MS = 75
-export const RECENT_BALLOTS_MS = 1000
-export const CALM_BALLOTS = 3
+export const BLOCK_INTERVAL_BALLOT_MS = 100
+export const RECENT_BALLOTS_MS = 3000
+export const CALM_BALLOTS = 6
 /** Maximum sum of these further milliseconds. */
-export const BLOCK_INTERVAL_CROWD_MS = 450
+export const BLOCK_INTERVAL_CROWD_MS = 900
 /** Maximum interval between blocks under load, so that a ballot becomes final in under two seconds. */
-export const BLOCK_INTERVAL_MAX_MS = 750
+export const BLOCK_INTERVAL_MAX_MS = 1000
+/** How long before a height a node verifies and gossips the ballots that it has held. */
+export const BATCH_LEAD_MS = 200
 /** Maximum interval in the last `CLOSING_HURRY_MS` before a closing or an opening. Late ballots need a block. */
 export const BLOCK_INTERVAL_CLOSING_MS = 300
 export const CLOSING_HURRY_MS = 2000

@@ -1,6 +1,6 @@
 /**
  * Decides when a height begins. A height begins when a block can take a waiting transaction, or when an
- * election is due to open, close or be counted. Otherwise it begins after `heartbeatMs`, so that the chain's
+ * election is due to open, close or be counted. Otherwise it begins after a heartbeat, so that the chain's
  * time keeps advancing, or when a rest ends (`../rest/rest.ts`). At most one height begins in each block
  * interval.
  *
@@ -9,6 +9,7 @@
  * small one. Because the interval grows, a busy network makes fewer, larger blocks, and an idle network does
  * not delay a ballot. All validators have the same last blocks, so they begin a height at about the same time.
  */
+import { remembered } from '../../core/base/index.ts'
 import {
   type ElectionRecord,
   hasOutdatedWait,
@@ -16,11 +17,13 @@ import {
   MAX_BLOCK_BYTES,
   nextTurnOf,
   type Parameters,
+  type State,
   statusOf,
 } from '../../core/ledger/index.ts'
 import type { Chain, Committed } from '../chain/chain.ts'
 import type { Clock, Timer } from '../clock.ts'
 import {
+  BATCH_LEAD_MS,
   BLOCK_INTERVAL_BALLOT_MS,
   BLOCK_INTERVAL_CLOSING_MS,
   BLOCK_INTERVAL_CROWD_MS,
@@ -38,17 +41,21 @@ export interface PaceDependencies {
   readonly chain: Chain
   /** Returns the block time from which waiting transactions need a block. */
   readonly workDueAt: () => number
-  /** Whether the node rests. The caller must call `reconsider` when the rest ends. */
-  readonly isResting: () => boolean
+  /**
+   * Returns the time from the last block to an empty one, or undefined while the node rests. The caller must
+   * call `reconsider` when that changes.
+   */
+  readonly idleMs: () => number | undefined
   readonly onWork: (height: number) => void
 }
+
+/** Returns the next time at which an election opens or closes, or 0 if an election needs a block at once. */
+const dueIn = remembered((state: State): number => (hasOutdatedWait(state) ? 0 : dueAt(liveElections(state))))
 
 export class Pace {
   readonly #parameters: () => Pick<Parameters, 'blockIntervalMs' | 'heartbeatMs'>
   readonly #dependencies: PaceDependencies
   #height = 0
-  /** The next time at which an election opens or closes, or 0 if an election needs a block at once. */
-  #dueAt = Number.POSITIVE_INFINITY
   #workDueAt = 0
   #timer: Timer | undefined
   #intervalMs: number
@@ -59,6 +66,8 @@ export class Pace {
    * in that height.
    */
   #lastBegunAt: number | undefined
+  /** When the present height began, on the monotonic clock; 0 if it has not begun. */
+  #workedAt = 0
 
   /** `parameters` returns the parameters of the next block. */
   constructor(
@@ -76,6 +85,7 @@ export class Pace {
    */
   afterCommit({ block }: Pick<Committed, 'block'>, begunAt?: number): void {
     this.#lastBegunAt = begunAt
+    this.#workedAt = 0
     // After a full block, use the shortest interval, because waiting could not make the next block any
     // larger.
     const isFull = block.bytes.length >= FULL_BLOCK_SHARE * MAX_BLOCK_BYTES
@@ -89,8 +99,6 @@ export class Pace {
 
   begin(height: number): void {
     this.#height = height
-    const state = this.#dependencies.chain.state()
-    this.#dueAt = hasOutdatedWait(state) ? 0 : dueAt(liveElections(state))
     this.reconsider()
   }
 
@@ -101,18 +109,19 @@ export class Pace {
 
   /** Checks again whether the height may begin. Called when new work arrives or a timer fires. */
   reconsider(): void {
-    const { clock, chain, workDueAt, isResting, onWork } = this.#dependencies
+    const { clock, chain, workDueAt, onWork } = this.#dependencies
+    const heartbeatMs = this.#dependencies.idleMs()
     this.#timer?.cancel()
     this.#timer = undefined
     this.#workDueAt = 0
-    if (this.#height !== chain.height() + 1 || isResting()) return
+    if (this.#height !== chain.height() + 1 || heartbeatMs === undefined) return
     this.#workDueAt = workDueAt()
     const passedMs = clock.monotonic() - chain.committedAt()
     // Compare the elections' opening and closing times with the timestamp that the next block would get, not
     // with our clock. The chain's time may be ahead of our clock.
     const blockTime = Math.max(clock.now(), chain.state().head.time + 1)
-    const dueMs = Math.min(this.#dueAt, this.#workDueAt) - blockTime
-    const idleMs = Math.min(this.#parameters().heartbeatMs - passedMs, dueMs)
+    const dueMs = Math.min(dueIn(chain.state()), this.#workDueAt) - blockTime
+    const idleMs = Math.min(heartbeatMs - passedMs, dueMs)
     // Always pause briefly after a commit, so that a slow validator can import the blocks that it has missed.
     const leastMs = Math.min(COMMIT_PAUSE_MS, this.#intervalMs) - passedMs
     const earliest = (this.#lastBegunAt ?? chain.committedAt()) + this.#intervalAt(blockTime)
@@ -123,11 +132,28 @@ export class Pace {
     }
     const height = this.#height
     this.#height = 0
+    this.#workedAt = clock.monotonic()
     onWork(height)
   }
 
+  /**
+   * Returns how long a ballot can wait, and still reach the block that it would reach now. That is 0 unless
+   * ballots have stretched the interval, and also before a closing and on a node that did not vote.
+   */
+  slackMs(): number {
+    const { clock, chain } = this.#dependencies
+    const blockTime = Math.max(clock.now(), chain.state().head.time)
+    const isNear = dueIn(chain.state()) - blockTime <= CLOSING_HURRY_MS + this.#intervalMs
+    const isStretched = this.#intervalMs > this.#parameters().blockIntervalMs + BATCH_LEAD_MS
+    if (isNear || !isStretched || this.#lastBegunAt === undefined) return 0
+    // Once a height has begun, its block is built, and the ballot can only reach the one after it.
+    const begunAt = Math.max(this.#lastBegunAt, this.#workedAt)
+    return Math.max(0, begunAt + this.#intervalMs - BATCH_LEAD_MS - clock.monotonic())
+  }
+
   #intervalAt(blockTime: number): number {
-    const isNear = this.#dueAt > blockTime && this.#dueAt - blockTime <= CLOSING_HURRY_MS
+    const leftMs = dueIn(this.#dependencies.chain.state()) - blockTime
+    const isNear = leftMs > 0 && leftMs <= CLOSING_HURRY_MS
     const longest = Math.max(BLOCK_INTERVAL_CLOSING_MS, this.#parameters().blockIntervalMs)
     return isNear ? Math.min(this.#intervalMs, longest) : this.#intervalMs
   }

@@ -25,7 +25,7 @@ import type { AgreementOptions } from './validator-sets.ts'
 
 export interface RunnerDependencies extends Omit<HeightRunDependencies, 'times' | 'post'> {
   readonly pool: Pick<Pool, 'dueAt' | 'onAdded'>
-  readonly rest: Pick<Rest, 'isResting' | 'onWake'>
+  readonly rest: Pick<Rest, 'isResting' | 'heartbeatMs' | 'onWake'>
   /** Called with a fatal error. The function must stop the node. */
   readonly onFailure: (error: unknown) => void
 }
@@ -60,7 +60,7 @@ export class Runner {
       clock,
       chain,
       workDueAt: () => pool.dueAt(),
-      isResting: () => rest.isResting,
+      idleMs: () => (rest.isResting ? undefined : rest.heartbeatMs),
       onWork: (height) => this.#work(height),
     })
     rest.onWake(() => this.#pace.reconsider())
@@ -96,6 +96,10 @@ export class Runner {
       if (this.#isAllowed) await this.#begin()
       else this.#run?.pause()
     })
+  }
+
+  slackMs(): number {
+    return this.#pace.slackMs()
   }
 
   get isAllowed(): boolean {

@@ -15,20 +15,24 @@ import type { Timer } from '../clock.ts'
 import type { Pool } from '../pool/pool.ts'
 import type { Submissions } from '../pool/submissions.ts'
 import { accepted, certified } from './answers.ts'
+import { createCastBatches } from './cast-batches.ts'
 import { CAST_LOOK_MS, PROOFS_AT_ONCE } from './limits.ts'
 
 export interface CastDependencies extends Pick<CommonParts, 'chain' | 'clock'> {
   readonly pool: Pick<Pool, 'get' | 'dueAt'>
   readonly submissions: Pick<Submissions, 'take'>
+  readonly slackMs: () => number
 }
 
 export function castAnswer(dependencies: CastDependencies): RequestHandler {
   const { chain, clock, pool, submissions } = dependencies
   const waitUntil = createWaits(dependencies)
+  const nextBatch = createCastBatches(dependencies)
   return async function* (from, request, signal) {
     const cast = accepted(decodeCastRequest(request))
     const { uuid, ballotId, credential } = cast
     const until = clock.monotonic() + Math.min(cast.waitMs, MAX_CAST_WAIT_MS)
+    await nextBatch()
     const outcomes = await submissions.take([cast], from, signal)
     const id = toHex(replacingId(cast.bytes) ?? ballotId)
     const isOver = (): boolean => pool.get(id) === undefined || clock.monotonic() >= until || signal.aborted

@@ -115,7 +115,7 @@ function serveChain(dependencies: ResponderDependencies): void {
     await transport.takeTurn?.(from, 'transactions', signal)
     yield encodeOutcomes(outcomes)
   })
-  transport.handle('cast', castAnswer({ ...dependencies, submissions }))
+  transport.handle('cast', castAnswer({ ...dependencies, submissions, slackMs: () => agreement.slackMs() }))
   transport.handle('acts', async function* (_from, request) {
     const { uuid, from } = accepted(decodeActsRequest(request))
     yield encodeHeights(await actHeights(store, uuid, from))

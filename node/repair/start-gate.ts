@@ -23,6 +23,7 @@
  */
 import { listText, Turns, toHex } from '../../core/base/index.ts'
 import type { Random } from '../../core/crypto/index.ts'
+import { heartbeatAfter } from '../../core/ledger/index.ts'
 import type { PeerName } from '../../network/index.ts'
 import { peerAt, usableAddresses } from '../../network/multiaddrs.ts'
 import { compareSlots, type SigningSlot } from '../../storage/index.ts'
@@ -314,7 +315,8 @@ export class StartGate {
       return false
     }
     const { heartbeatMs, roundTimeoutMs } = this.#options.validatorSets.genesis().parameters
-    return now - this.#still.since >= heartbeatMs + 2 * roundTimeoutMs
+    const blockMs = Math.max(heartbeatMs + roundTimeoutMs, heartbeatAfter(chain.state()))
+    return now - this.#still.since >= blockMs + roundTimeoutMs
   }
 
   async #markTrustee(): Promise<void> {

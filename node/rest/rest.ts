@@ -4,7 +4,8 @@
  * timer runs before then, so the rules of agreement know nothing of rests.
  *
  * The network stays awake for a minute's worth of blocks after a block with transactions, after a decision
- * of the validators takes effect, and after a *call*.
+ * of the validators takes effect, and after a *call*. Afterwards it rests, or else its heartbeat is as slow as
+ * the ledger allows (`heartbeatAfter`). If a slow heartbeat is allowed, ballots ask for no such minute.
  *
  * A validator calls if it holds a transaction, has just started, must pass some heights before it may vote,
  * or finds that its clock was set. The call is a pulse that names a height, so all nodes begin the next rest
@@ -13,7 +14,7 @@
  * A faulty validator can keep the network awake, which costs what a network without rests costs.
  */
 import { MAX_HEIGHT } from '../../consensus/index.ts'
-import { isGoverning, restsUntil, restTimesOf } from '../../core/ledger/index.ts'
+import { heartbeatAfter, isGoverning, restsUntil, restTimesOf } from '../../core/ledger/index.ts'
 import type { PeerName, Pulse, Verdict } from '../../network/index.ts'
 import type { Journal } from '../../storage/index.ts'
 import { isSilent } from '../agreement/journal-record.ts'
@@ -38,9 +39,13 @@ export class Rest {
   #onWake = (): void => {}
   /** The end of the rest that the ledger allows after the last block. */
   #until: number | undefined
-  /** The node does not rest before it has the block of this height. */
+  /** How much longer than usual the ledger lets an empty block wait after the last block. */
+  #slowdownMs = 0
+  /** The height at which the last look found a transaction that waited for a block. */
+  #waitingAt = -1
+  /** The node neither rests nor slows down before it has the block of this height. */
   #awakeUntil = 0
-  /** The last rest, on the monotonic clock. It has no end while it lasts. */
+  /** The last rest or slowdown, on the monotonic clock. A rest has no end while it lasts. */
   #span: { readonly from: number; readonly to?: number } = { from: 0, to: 0 }
   #pulseDueAt = 0
   #isAllowed = false
@@ -52,7 +57,7 @@ export class Rest {
     this.#dependencies = dependencies
     this.#pulses = new Pulses(options, dependencies)
     dependencies.pool.onAdded(() => {
-      if (this.isResting) this.call()
+      if (this.isResting) this.#callForTransaction()
     })
   }
 
@@ -60,10 +65,16 @@ export class Rest {
     return this.#span.to === undefined
   }
 
-  /** Returns the milliseconds of the last rest that lie after a time on the monotonic clock. */
+  /** The milliseconds from the last block to the next empty one, unless the node rests. */
+  get heartbeatMs(): number {
+    return this.#usualHeartbeatMs() + (this.#isSlow() ? this.#slowdownMs : 0)
+  }
+
+  /** Returns the milliseconds of the last rest or slowdown that lie after a time on the monotonic clock. */
   restedSince(time: number): number {
-    const { from, to = this.#dependencies.clock.monotonic() } = this.#span
-    return Math.max(0, to - Math.max(from, time))
+    const now = this.#dependencies.clock.monotonic()
+    const { from, to = now } = this.#span
+    return Math.max(0, Math.min(to, now) - Math.max(from, time))
   }
 
   /** Returns when a validator's last pulse arrived during a rest. At other times, only votes show life. */
@@ -91,15 +102,24 @@ export class Rest {
   }
 
   afterCommit({ block, state }: Committed): void {
-    if (block.transactions.length > 0 || isGoverning(state)) this.#awakeUntil = this.#quietHeight()
+    const wakes = block.transactions.some(
+      ({ transaction }) => transaction.kind !== 'ballot' || this.#slowdownMs === 0,
+    )
+    if (wakes || isGoverning(state)) this.#awakeUntil = this.#quietHeight()
     this.#follow()
   }
 
-  /** Asks all nodes for a minute of blocks. Does nothing unless this node is a validator that may vote. */
-  call(): void {
+  /** Asks all nodes for blocks up to a height. Does nothing unless this node is a validator that may vote. */
+  call(height: number = this.#quietHeight()): void {
     if (this.#self() === undefined) return
-    this.#wake(this.#quietHeight())
+    this.#wake(height)
     this.#pulse()
+  }
+
+  #callForTransaction(): void {
+    this.call(
+      this.#slowdownMs > 0 ? this.#dependencies.chain.height() + MIN_AWAKE_BLOCKS : this.#quietHeight(),
+    )
   }
 
   receive(from: PeerName, payload: Uint8Array): Verdict {
@@ -116,13 +136,16 @@ export class Rest {
 
   /** Begins a rest after the last block, if the ledger allows one and no validator has asked for more blocks. */
   #follow(): void {
-    const { chain, clock } = this.#dependencies
+    const { chain, clock, pool } = this.#dependencies
     const now = clock.monotonic()
     this.#until = restsUntil(chain.state())
+    this.#slowdownMs = heartbeatAfter(chain.state()) - this.#usualHeartbeatMs()
+    this.#span = { ...this.#span, to: Math.min(now, this.#span.to ?? now) }
     if (this.#until !== undefined && chain.height() >= this.#awakeUntil) this.#span = { from: now }
-    else if (this.isResting) this.#span = { ...this.#span, to: now }
-    this.#pulseDueAt = now + REST_LOOK_MS + (this.isResting ? 0 : this.#heartbeatMs())
-    if (this.isResting && this.#needsBlocks()) this.call()
+    else if (this.#isSlow()) this.#span = { from: now, to: now + this.#slowdownMs }
+    this.#pulseDueAt = now + REST_LOOK_MS + (this.isResting ? 0 : this.heartbeatMs)
+    if (this.isResting && Number.isFinite(pool.dueAt())) this.call()
+    if ((this.isResting || this.#isSlow()) && this.#mustPassHeights()) this.call()
     if (this.#timer === undefined && restTimesOf(chain.state()) !== undefined) this.#keepLooking()
   }
 
@@ -137,6 +160,7 @@ export class Rest {
         this.#wake(chain.height() + 1)
         this.#pulse()
       }
+      if (this.#isSlow()) this.#callIfWaiting()
       if (clock.monotonic() >= this.#pulseDueAt) this.#pulse()
       this.#keepLooking()
     })
@@ -149,24 +173,36 @@ export class Rest {
     return clock.now() >= until || clock.monotonic() - this.#span.from >= until - chain.state().head.time
   }
 
-  #needsBlocks(): boolean {
-    const { pool, journal, chain } = this.#dependencies
-    const votesFrom = journal.height() + (isSilent(journal.records()) ? 1 : 0)
-    return Number.isFinite(pool.dueAt()) || votesFrom > chain.height() + 1
+  #isSlow(): boolean {
+    return this.#slowdownMs > 0 && !this.isResting && this.#dependencies.chain.height() >= this.#awakeUntil
+  }
+
+  /** Calls if a transaction has waited from one look to the next, because the others may not have it. */
+  #callIfWaiting(): void {
+    const { pool, chain, clock } = this.#dependencies
+    if (clock.monotonic() - chain.committedAt() < REST_LOOK_MS || pool.dueAt() > clock.now()) return
+    if (this.#waitingAt === chain.height()) this.#callForTransaction()
+    this.#waitingAt = chain.height()
+  }
+
+  #mustPassHeights(): boolean {
+    const { journal, chain } = this.#dependencies
+    return journal.height() + (isSilent(journal.records()) ? 1 : 0) > chain.height() + 1
   }
 
   #wake(height: number): void {
+    const wasIdle = this.isResting || this.#isSlow()
     this.#awakeUntil = Math.max(this.#awakeUntil, height)
-    if (!this.isResting) return
+    if (!wasIdle) return
     const now = this.#dependencies.clock.monotonic()
-    this.#span = { ...this.#span, to: now }
+    this.#span = { ...this.#span, to: Math.min(now, this.#span.to ?? now) }
     this.#pulseDueAt = now + REST_LOOK_MS
     this.#onWake()
   }
 
   #pulse(): void {
     const self = this.#self()
-    if (self === undefined || this.#until === undefined) return
+    if (self === undefined || (this.#until === undefined && this.#slowdownMs === 0)) return
     this.#pulses.send(self, this.#awakeUntil)
     const pauseMs = this.isResting ? PULSE_INTERVAL_MS : REST_LOOK_MS
     this.#pulseDueAt = this.#dependencies.clock.monotonic() + pauseMs
@@ -183,10 +219,10 @@ export class Rest {
   #quietHeight(): number {
     const { chain } = this.#dependencies
     const quietMs = restTimesOf(chain.state())?.quietMs ?? 0
-    return chain.height() + Math.max(MIN_AWAKE_BLOCKS, Math.ceil(quietMs / this.#heartbeatMs()))
+    return chain.height() + Math.max(MIN_AWAKE_BLOCKS, Math.ceil(quietMs / this.#usualHeartbeatMs()))
   }
 
-  #heartbeatMs(): number {
+  #usualHeartbeatMs(): number {
     return this.#options.validatorSets.genesis().parameters.heartbeatMs
   }
 }

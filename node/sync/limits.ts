@@ -8,6 +8,8 @@ import { MAX_BLOCKS_ANSWER_BYTES } from '../peers/limits.ts'
  * time.
  */
 export const STATUS_INTERVAL_MS = 2000
+/** How often a node asks a peer whose height it knows from gossip. The answer also shows the peer's clock. */
+export const FLOWING_STATUS_INTERVAL_MS = 15_000
 /** How often a resting node asks each peer for its height and clock. Pulses show a missed block sooner. */
 export const RESTING_STATUS_INTERVAL_MS = 120_000
 /**

@@ -76,12 +76,12 @@ export class Standings {
     return this.#of(peer).answers?.since
   }
 
-  /** Lists the peers to ask for their status. Skips those that have answered within the last `pauseMs`. */
-  worthAsking(pauseMs = 0): readonly PeerName[] {
+  /** Lists the peers to ask for their status. Skips those that answered within the pause for their height. */
+  worthAsking(pauseMs: (height: number) => number): readonly PeerName[] {
     const now = this.#clock.monotonic()
     return this.#connected().filter((peer) => {
-      const { silentUntil, answers } = this.#of(peer)
-      const isSkipped = answers !== undefined && now < answers.last + pauseMs
+      const { silentUntil, answers, height } = this.#of(peer)
+      const isSkipped = answers !== undefined && now < answers.last + pauseMs(height)
       if (isSkipped) this.#change(peer, { skippedAt: now })
       return silentUntil <= now && !isSkipped
     })

@@ -31,6 +31,7 @@ import { linkedTo } from '../linked.ts'
 import { Fetching } from './fetching.ts'
 import {
   BLOCKS_TIMEOUT_MS,
+  FLOWING_STATUS_INTERVAL_MS,
   MAX_STATUS_PEERS,
   OVERDUE_STATUS_INTERVAL_MS,
   OVERDUE_STATUS_PEERS,
@@ -55,6 +56,8 @@ export interface SyncListener {
   readonly onMayVote: (mayVote: boolean) => void
   /** Whether the node rests. It then asks each peer less often. */
   readonly isResting: () => boolean
+  /** Whether blocks come on time. The node then asks less often those peers whose gossip keeps up. */
+  readonly isFlowing: () => boolean
   /** Called at each poll, also if a rest lets the poll skip all peers. */
   readonly onPoll: () => void
   /**
@@ -170,7 +173,7 @@ export class Sync {
    */
   noteHeight(peer: PeerName, height: number): void {
     const { chain, clock } = this.#dependencies
-    if (height <= chain.height() || !this.#standings.claims(peer, height)) return
+    if (!this.#standings.claims(peer, height) || height <= chain.height()) return
     if (height > chain.height() + 1) this.#wake()
     this.#graceTimer ??= clock.setTimer(SYNC_GRACE_MS, () => {
       this.#graceTimer = undefined
@@ -270,8 +273,13 @@ export class Sync {
   }
 
   async #askStatus(): Promise<void> {
-    const { transport } = this.#dependencies
-    const pauseMs = this.#listener?.isResting() ? RESTING_STATUS_INTERVAL_MS : 0
+    const { transport, chain } = this.#dependencies
+    const isResting = this.#listener?.isResting()
+    const isFlowing = this.#isCaughtUp && this.#listener?.isFlowing()
+    const pauseMs = (height: number): number => {
+      if (isResting) return RESTING_STATUS_INTERVAL_MS
+      return isFlowing && Math.abs(height - chain.height()) <= 1 ? FLOWING_STATUS_INTERVAL_MS : 0
+    }
     const nodes = this.#isStarting
       ? transport.peers().map(({ id }) => id)
       : this.#standings.worthAsking(pauseMs)

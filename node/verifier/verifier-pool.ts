@@ -183,12 +183,15 @@ class VerifierPool implements BallotVerifier {
     const areFew = urgency === 'normal' && this.#queues.normal.length <= FEW_BALLOTS
     const isCrowd = areFew && since - this.#fewAt < CROWD_GAP_MS
     if (areFew) this.#fewAt = since
-    if (!isCrowd) this.#dispatch()
+    if (!areFew) this.#dispatch()
     else
-      this.#gathering ??= setTimeout(() => {
-        this.#gathering = undefined
-        this.#dispatch()
-      }, VERIFIER_GATHER_MS)
+      this.#gathering ??= setTimeout(
+        () => {
+          this.#gathering = undefined
+          this.#dispatch()
+        },
+        isCrowd ? VERIFIER_GATHER_MS : 0,
+      )
   }
 
   #enqueue(job: BallotJob, urgency: Urgency, since: number, call: Call, index: number): void {

@@ -1,7 +1,7 @@
 /**
- * Decides how long the network may rest after a block (docs/specification/protocol.md, "Rests"). The answer
- * depends only on the state, so all validators can tell a rest from a standstill. An earlier block is always
- * valid.
+ * Decides how long the network may rest after a block, and how slow its heartbeat may be while it is awake
+ * (docs/specification/protocol.md, "Rests"). The answers depend only on the state, so all validators can tell
+ * a rest from a standstill. An earlier block is always valid.
  *
  * Remaining risks (docs/security/risks.md):
  * - An election records standstills of about 20 seconds or more, but no outage of the pages. During a rest,
@@ -12,7 +12,7 @@
 import { openRequests } from '../changes/allowed.ts'
 import { waitsIn } from '../count/closed.ts'
 import { nearBlocks } from '../governance/measure-rules.ts'
-import { applies, type RestTimes } from '../protocol-version.ts'
+import { applies, longestHeartbeatMs, NEWEST_VERSION, type RestTimes } from '../protocol-version.ts'
 import { companionOf } from '../record/companion.ts'
 import { statusOf } from '../record/status.ts'
 import { genesisAt } from '../state/amendments.ts'
@@ -36,11 +36,28 @@ export function restsUntil(state: State): number | undefined {
   let until = head.time + times.restMs
   for (const index of inside.live) {
     const election = elementAt(inside.elections, index)
-    if (isBusy(election, head.time, times)) return undefined
+    if (isBusy(election, head.time) || expectsBallots(election, head.time, times)) return undefined
     // Wake a whole rest early, so that the chain shows every standstill shortly before a deadline.
     until = Math.min(until, nextDeadlineOf(election) - times.restMs)
   }
   return until > head.time + genesisAt(state, head.height + 1).parameters.heartbeatMs ? until : undefined
+}
+
+/**
+ * Returns the milliseconds after which an empty block is due if the network does not rest. A slow heartbeat is
+ * so much shorter than a standstill that it hides none.
+ */
+export function heartbeatAfter(state: State): number {
+  const { head, inside } = state
+  const { parameters } = genesisAt(state, head.height + 1)
+  const times = restTimesOf(state)
+  if (times === undefined || !applies('slowHeartbeat', nextBlock(state))) return parameters.heartbeatMs
+  const isUrgent = (index: number): boolean => {
+    const election = elementAt(inside.elections, index)
+    return nextDeadlineOf(election) <= head.time + times.quietMs || isBusy(election, head.time)
+  }
+  const isQuick = isGoverning(state) || inside.live.some(isUrgent) || hasOutdatedWait(state)
+  return isQuick ? parameters.heartbeatMs : longestHeartbeatMs(parameters, NEWEST_VERSION)
 }
 
 /**
@@ -69,14 +86,18 @@ export function hasOutdatedWait(state: State): boolean {
   })
 }
 
-function isBusy({ record, recent }: ElectionState, time: number, { quietMs }: RestTimes): boolean {
-  const { phase, draft, mixing } = record
+function isBusy({ record }: ElectionState, time: number): boolean {
+  const { phase, mixing } = record
   if (phase === 'sorting') return true
   if (phase === 'decrypting') return mixing !== undefined
-  // A meeting dates its motions by the newest block, and its hall screen warns if that block is old.
-  if (companionOf(record).series?.kind === 'meeting') return true
   // A standstill voids the signatures under a request to close, so a rest must not hide one.
-  if (openRequests(record, time).some(({ request }) => request.change.kind === 'close')) return true
+  return openRequests(record, time).some(({ request }) => request.change.kind === 'close')
+}
+
+function expectsBallots({ record, recent }: ElectionState, time: number, { quietMs }: RestTimes): boolean {
+  const { phase, draft } = record
+  // A meeting dates its motions by the newest block, and its hall screen warns if that block is old.
+  if (phase !== 'decrypting' && companionOf(record).series?.kind === 'meeting') return true
   // The state knows only the minute of the last ballot, so the minute after it must pass, too.
   return phase === 'open' && time < Math.max(draft.opensAt + quietMs, recent.minute * 60_000 + 2 * quietMs)
 }

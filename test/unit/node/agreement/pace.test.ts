@@ -1,6 +1,7 @@
 import { strict as assert } from 'node:assert'
 import { elections, MAX_BLOCK_BYTES } from '../../../../core/ledger/index.ts'
 import {
+  BATCH_LEAD_MS,
   BLOCK_INTERVAL_CLOSING_MS,
   BLOCK_INTERVAL_MAX_MS,
   CLOSING_HURRY_MS,
@@ -29,7 +30,7 @@ async function aPace(): Promise<Paced> {
     clock: on.clock,
     chain: on.chain,
     workDueAt: () => (waiting.isThere ? 0 : Number.POSITIVE_INFINITY),
-    isResting: () => false,
+    idleMs: () => on.genesis.parameters.heartbeatMs,
     onWork: (height) => works.push([height, on.clock.monotonic() - on.chain.committedAt()]),
   })
   on.chain.onCommit((committed) => pace.afterCommit(committed))
@@ -135,7 +136,7 @@ describe('the pace of blocks', () => {
     assert.equal(dueAt([{ ...counting!, phase: 'tallied' }]), Number.POSITIVE_INFINITY)
   })
 
-  it('hurries after a large block if an election is about to close', async () => {
+  it('hurries after a large block, and holds no ballot back, if an election is about to close', async () => {
     for (const [leftMs, waitMs] of [
       [CLOSING_HURRY_MS, BLOCK_INTERVAL_CLOSING_MS],
       [2 * CLOSING_HURRY_MS, BLOCK_INTERVAL_MAX_MS],
@@ -148,8 +149,9 @@ describe('the pace of blocks', () => {
       await on.extend([], draft.closesAt - leftMs)
       waiting.isThere = true
       const transactions = Array(2000).fill({ transaction: { kind: 'ballot' } })
-      pace.afterCommit({ block: { ...aBlockOf(0, 1), transactions } })
+      pace.afterCommit({ block: { ...aBlockOf(0, 1), transactions } }, on.clock.monotonic())
       pace.begin(4)
+      assert.equal(pace.slackMs(), leftMs > CLOSING_HURRY_MS ? waitMs - BATCH_LEAD_MS : 0)
       await on.clock.advance(waitMs)
       assert.deepEqual(works, [[4, waitMs]])
     }
@@ -183,7 +185,7 @@ describe('the pace of blocks', () => {
     assert.equal(intervalAfter(0, parameters), 100)
     assert.equal(intervalAfter(4096, parameters), BLOCK_INTERVAL_MAX_MS)
     assert.equal(intervalAfter(4096, { ...parameters, heartbeatMs: 300 }), 300)
-    assert.equal(intervalAfter(4096, { ...parameters, blockIntervalMs: 900 }), 900)
+    assert.equal(intervalAfter(4096, { ...parameters, blockIntervalMs: 1900 }), 1900)
   })
 
   it('lets blocks grow if single ballots keep coming, but not after a lone ballot', async () => {
@@ -199,8 +201,8 @@ describe('the pace of blocks', () => {
       return works[before]![1]
     }
     const waits: number[] = []
-    for (let blocks = 0; blocks < 5; blocks++) waits.push(await waitAfterBallot())
-    assert.deepEqual(waits, [101, 101, 101, 176, 251])
+    for (let blocks = 0; blocks < 8; blocks++) waits.push(await waitAfterBallot())
+    assert.deepEqual(waits, [101, 101, 101, 101, 101, 101, 201, 301])
     await on.clock.advance(RECENT_BALLOTS_MS)
     assert.equal(await waitAfterBallot(), 101)
   })

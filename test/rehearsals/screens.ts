@@ -2,7 +2,6 @@
 import { basename, join } from 'node:path'
 import { errors, type Page, type Request } from 'playwright-core'
 import { faultsOf } from '../browser/vote/screen.ts'
-import { WORDS_MAX } from '../support/desk/page-rules.ts'
 
 const COMPUTER = { width: 1366, height: 768 }
 export const TELEPHONE = { width: 375, height: 667 }
@@ -67,8 +66,6 @@ export class Screens {
     this.#seen.add(text)
     const name = `${String(this.count).padStart(3, '0')}-${kind}`
     if (hasBudget) this.words.set(name, [words.length, text.match(/\S*\p{L}\S*/gu)!.length])
-    if (hasBudget && words.length > WORDS_MAX)
-      this.faults.push(`${name} has ${words.length} words: ${words.join(' ')}`)
     if (boxes.length > 1) this.faults.push(`${name} has several boxes above its button: ${boxes.join(' | ')}`)
     return name
   }

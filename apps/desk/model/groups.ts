@@ -51,7 +51,9 @@ export async function keepGroups(
 ): Promise<void> {
   const { papers, poll, content, elections } = plan
   if (papers !== undefined) {
-    await new ElectionFolder(desk, papers.id).draft.change(() => ({ ...draft, uuid: papers.id }))
+    const series = new ElectionFolder(desk, papers.id)
+    await series.journal.change((journal) => ({ ...journal, publisher }))
+    await series.draft.change(() => ({ ...draft, uuid: papers.id }))
     await groupsFile(folder).change((groups) => ({ ...groups, poll: papers.id }))
   }
   if (poll === undefined) return

@@ -12,6 +12,7 @@ import {
   isRoster,
   isSeriesId,
   isVoid,
+  membershipOf,
   memberUuid,
   registrarsOf,
   seriesIdIn,
@@ -48,6 +49,8 @@ export interface Members<E = ElectionWithCeremony> {
 
 /** An election on the network, with its folder at this desk. */
 export interface Published extends Members<CertifiedElection> {
+  /** The first id of the vote to which this election belongs: that of its series, or of its first original. */
+  readonly voteId: string
   readonly folder: ElectionFolder
   readonly reading: Omit<Reading<unknown>, 'value'>
   readonly papers?: CertifiedPapers | undefined
@@ -57,10 +60,36 @@ export async function resolveElection(network: NetworkCache, folder: ElectionFol
   const { value: papers, ...ofPapers } = await papersAt(network, folder.uuid)
   if (papers !== undefined) {
     const { sets } = await rollSetsFile(folder).read()
-    return { ...paperMembers(papers.id, papers.papers, sets), folder, papers, reading: ofPapers }
+    return {
+      ...paperMembers(papers.id, papers.papers, sets),
+      voteId: papers.id,
+      folder,
+      papers,
+      reading: ofPapers,
+    }
   }
   const { value, ...reading } = await network.election(folder.uuid)
-  return { ...singleMember(value), folder, reading }
+  const corrects = value ? undefined : (await folder.draft.read()).corrects
+  const known = corrects === undefined ? value : (await network.election(corrects)).value
+  const voteId = known ? await voteIdOf(network, known.record) : folder.uuid
+  return { ...singleMember(value), voteId, folder, reading }
+}
+
+/** Returns the first id of an election's vote. A corrected copy has that of its original. */
+export async function voteIdOf(network: NetworkCache, record: ElectionRecord): Promise<string> {
+  const origin = (await originalsOf(network, record)).at(-1) ?? record
+  // While the network is silent, the original may be unread.
+  const { corrects } = companionOf(origin)
+  if (corrects !== undefined) return seriesIdIn(corrects) ?? corrects
+  const member = membershipOf(origin)
+  return member?.series.kind === 'papers' ? member.id : origin.draft.uuid
+}
+
+/** Returns the ids under which a vote can have files: its first id, its members and their originals. */
+export async function voteUuids(network: NetworkCache, election: Published): Promise<readonly string[]> {
+  const records = recordsOf(election)
+  const originals = await Promise.all(records.map((record) => originalsOf(network, record)))
+  return [...new Set([election.voteId, ...[...originals.flat(), ...records].map(({ draft }) => draft.uuid)])]
 }
 
 export function singleMember<E extends ElectionWithCeremony>(election?: E): Members<E> {

@@ -46,8 +46,9 @@ const REFUSALS: readonly string[] = [
 export async function planDraft(
   desk: Desk,
   { folder, journal }: DeskElection,
+  unsaved?: DraftContent,
 ): Promise<{ readonly draft: DraftContent; readonly plan: Awaited<ReturnType<typeof planPublication>> }> {
-  let draft = await folder.draft.read()
+  let draft = unsaved ?? (await folder.draft.read())
   // The groups of a poll get their lists later.
   const needsList = accessOf(draft) !== 'letters' && draft.electorates === undefined
   const { voters } = journal

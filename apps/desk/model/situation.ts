@@ -62,7 +62,7 @@ export async function loadElection(
   const { folder, journal, originalMaker } = await settledFiles(desk, found, settles)
   // Hide an election that another administrator has published under the uuid of this desk's draft.
   const published: Published = isTaken(found.slowest, journal)
-    ? { ...singleMember<CertifiedElection>(), folder, reading: found.reading }
+    ? { ...singleMember<CertifiedElection>(), voteId: uuid, folder, reading: found.reading }
     : { ...found, folder }
   const { kind, members, slowest, acceptedRoll, papers } = published
   const draft = await folder.draft.read()

@@ -78,6 +78,8 @@ const JOURNAL = z.looseObject({
   comparedLists: z.record(z.string().regex(/^[0-9a-f]{64}$/), STORED_LIST).optional(),
   /** For a corrected copy with old voting codes: the election or series for which they were first made. */
   codesFrom: z.string().optional(),
+  /** For a draft of ballot papers: the series without a signed roll that is withdrawn in its favour. */
+  replaces: z.string().optional(),
   /** For a corrected copy: whether the maker of its codes has kept none of the old ones. */
   needsLetters: z.boolean().optional(),
   /** Whether the maker of the codes has said that people also vote on paper. */

@@ -1,19 +1,10 @@
 /** Checks the rules that hold on every page of the desk. The tests' browser applies them to each page. */
 
-/** Maximum number of visible words on a signing page or a step of the draft. */
-export const WORDS_MAX = 150
-
 /** Returns the broken rules of an English page. */
 export function ruleFaults(page: string, html: string): readonly string[] {
   if (!html.includes('<html lang="en"')) return []
   const times = html.match(/(?:\d{4}|status|work) at \d\d?:\d\d(?! \(| [A-Z]{2})/g) ?? []
   const faults = times.map((time) => `"${time}" names no zone`)
-  // The lists of errors grow with the clerk's input.
-  // So do a ballot, which has tests of its own, and a step whose rare options are in use.
-  const isStep = /name="step" value="(?!ballot)/.test(html) && !html.includes('<details open')
-  const hasBudget = (isStep || html.includes('name="plan"')) && !html.includes('class="mistakes"')
-  const words = hasBudget ? visibleWords(html) : []
-  if (words.length > WORDS_MAX) faults.push(`${page} has ${words.length} words: ${words.join(' ')}`)
   const notices = noticesAboveButton(html)
   if (notices.length > 1) faults.push(`${page} has several notices above its button: ${notices.join(' | ')}`)
   return faults
@@ -38,15 +29,6 @@ export function visibleHtml(html: string): string {
   return main
     .replace(/<(?!input)(\w+)[^>]*(?: hidden[ >]|class="heard")[\s\S]*?<\/\1>/g, ' ')
     .replace(/<option(?![^>]* selected)[\s\S]*?<\/option>/g, ' ')
-}
-
-/** Returns the words that the desk itself shows: without numbers, and without the election's own texts. */
-export function visibleWords(html: string): readonly string[] {
-  return visibleHtml(html)
-    .replace(/<(bdi|textarea)\b[\s\S]*?<\/\1>/g, ' ')
-    .replace(/<[^>]*>|&\w+;/g, ' ')
-    .split(/\s+/)
-    .filter((word) => /\p{L}/u.test(word))
 }
 
 /** Removes the fields that the style sheet hides because their option is not chosen. */

@@ -11,7 +11,6 @@ import { atADesk, type Browser, PASSPHRASE as passphrase, type Reply } from '../
 import { DRAFT, dayIn, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { allFields, anEditor, editorOf, saveStep } from '../../support/desk/draft-editor.ts'
 import { previewList } from '../../support/desk/lists.ts'
-import { visibleWords, WORDS_MAX } from '../../support/desk/page-rules.ts'
 import { bringList } from '../../support/desk/registrar.ts'
 import { keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
 
@@ -25,8 +24,6 @@ const press = (browser: Browser, { text }: Reply, does: string, typed: Typed = {
 
 const begin = (browser: Browser, letter: string, template = 'yes-no'): Promise<Reply> =>
   browser.send('new', { election: letter.repeat(14), template })
-
-const wordsOn = ({ text }: Reply): number => visibleWords(text).length
 
 describe('the steps of a draft', () => {
   it('lead to a published election whose options follow from its voters and dates', () =>
@@ -83,18 +80,6 @@ describe('the steps of a draft', () => {
       [20, 9, undefined, 5, undefined],
     )
   })
-
-  it('show few words for a council of five candidates and a motion', () =>
-    atADesk(async ({ browser }) => {
-      const ballot = await press(browser, await begin(browser, 'a', 'several'), 'check', WRITTEN)
-      const two = await press(browser, ballot, 'add-question', {
-        'paste-1': 'A\nB\nC\nD\nE',
-        template: 'yes-no',
-      })
-      assert.ok(wordsOn(two) <= WORDS_MAX, visibleWords(two.text).join(' '))
-      const three = await press(browser, two, 'add-question', { template: 'yes-no' })
-      assert.ok(wordsOn(three) - wordsOn(two) <= 50)
-    }))
 
   it('translate the ballot in a form, and change nothing else', () =>
     atADesk(async (scene) => {

@@ -138,7 +138,7 @@ function ballotFields(texts: Texts, view: DraftView): Content {
     selectField({ name: 'template', label: texts.editor.kind, chosen: 'one', options }),
     actions(button(texts.draft.addQuestion, 'add-question', 'secondary')),
     !hasRules && remark(texts.decision.noRules),
-    votersFields(texts, draft, errors, hasRules),
+    draft.corrects === undefined && votersFields(texts, draft, errors, hasRules),
     translationsHtml(texts, draft),
   ]
 }

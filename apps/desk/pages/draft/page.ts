@@ -171,7 +171,8 @@ async function onward(
   if (does !== 'check') return undefined
   const { step = 'letters', into } = placeOf(form.text('step'), form.text('into'))
   if (into) return { goTo: stepLink(uuid, step) }
-  const next = STEPS[STEPS.indexOf(step) + 1]!
+  // A correction is complete from the start.
+  const next = (draft.corrects ?? election.journal.replaces) ? 'review' : STEPS[STEPS.indexOf(step) + 1]!
   const faulty = await firstFaulty(request, draft, next === 'review' ? STEPS : [step])
   if (faulty) return writing(request, election, { draft, ...faulty })
   // The first draft fills the gaps in the town's profile.

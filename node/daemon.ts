@@ -36,6 +36,7 @@ import { type MachineReadings, watchMachine, withReadings } from './health/machi
 import { Releases } from './health/releases.ts'
 import type { HomeFacts } from './health/tasks.ts'
 import { dataPaths, genesisPath, type Home } from './home/home.ts'
+import { damageNoter } from './home/notes.ts'
 import { createReload } from './home/reload.ts'
 import { inForce } from './home/settings.ts'
 import { openDecryptions } from './home/trustee-decryptions.ts'
@@ -136,7 +137,7 @@ export async function startDaemon(options: {
       ports.machine!,
       daemonReadings(shares.pages < 1, { clock, logger, opener, web: () => web }),
     )
-    const watching = { machine, releases: new Releases(ports) }
+    const watching = { machine, releases: new Releases(ports), onDamage: damageNoter(directory, clock) }
     node = await startNode(
       { ...home, ...settings, releaseName, pin: keeper.pin() },
       { ...ports, peers: () => settings.peers, ...watching },

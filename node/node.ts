@@ -12,6 +12,7 @@ import { Agreement } from './agreement/agreement.ts'
 import { ValidatorSets } from './agreement/validator-sets.ts'
 import { type BoardArchive, createBallotArchive } from './chain/ballot-archive.ts'
 import { Chain, type Committed, type CommonParts, type Pin } from './chain/chain.ts'
+import type { ListDamage } from './chain/list-loader.ts'
 import { openStoredChain } from './chain/migration.ts'
 import { UpgradeWatch } from './chain/protocol-upgrade.ts'
 import { Recheck } from './chain/recheck.ts'
@@ -100,6 +101,8 @@ export interface NodePorts {
   /** Asks the peers for their releases. Without it, these are unknown. */
   readonly releases?: Releases
   readonly meter?: Meter
+  /** Is told if the stored roll or board of an ended election proves damaged. The node keeps running. */
+  readonly onDamage?: (damage: ListDamage) => void
 }
 
 export interface RunningNode {
@@ -204,9 +207,17 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
   const logger = ports.logger.child({ node: name })
   const store = await openStoredChain(ports.database, networkId, { clock, logger })
   const ballots = createBallotArchive(store)
+  const onDamage = (damage: ListDamage): void => {
+    const { uuid: election, reason } = damage
+    logger.error('an ended election is damaged on disk: stop the node, and run psephos repair', {
+      election,
+      reason,
+    })
+    ports.onDamage?.(damage)
+  }
   const chain = await Chain.open(
     { genesis, networkId, ...(release && { release }) },
-    { store, verifier, ballots, clock, pin },
+    { store, verifier, ballots, clock, pin, onDamage },
   )
   const validatorSets = new ValidatorSets(keys.validator && createSigner(keys.validator), chain)
   const network = { networkId, validatorSets, pin }

@@ -25,7 +25,7 @@ import {
 import { damaged, StorageError } from './errors.ts'
 import { migrate, OLDEST_SCHEMA, schemaOf, type Upgrade } from './migrations.ts'
 import { pack, unpack } from './packing.ts'
-import type { ChainStore, Database, FinalisedHeight, Operation, Place, Range } from './types.ts'
+import type { ChainStore, Database, FinalisedHeight, Operation, Place, Range, StateRange } from './types.ts'
 
 const ID_BYTES = 32
 /**
@@ -185,8 +185,13 @@ class DatabaseChainStore implements ChainStore {
     return heights
   }
 
-  async *stateEntries(): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
-    for await (const [key, value] of this.#database.entries(rangeOf(BUCKET.state))) {
+  async *stateEntries({ from, to }: StateRange = {}): AsyncIterable<readonly [Uint8Array, Uint8Array]> {
+    const all = rangeOf(BUCKET.state)
+    const range = {
+      from: from ? keyIn(BUCKET.state, from) : all.from,
+      to: to ? keyIn(BUCKET.state, to) : all.to,
+    }
+    for await (const [key, value] of this.#database.entries(range)) {
       yield [key.subarray(1), value]
     }
   }

@@ -88,6 +88,12 @@ export interface Place {
   readonly index: number
 }
 
+/** Keys of the saved state, from `from` up to, but not including, `to`. A missing bound is open. */
+export interface StateRange {
+  readonly from?: Uint8Array | undefined
+  readonly to?: Uint8Array | undefined
+}
+
 /** The finalised chain and the state after its last block, stored in a `Database`. */
 export interface ChainStore {
   /** Returns the last height, or 0 before the first block. */
@@ -124,8 +130,8 @@ export interface ChainStore {
    * are in ascending order, starting at `from`.
    */
   heightsOf(subject: Uint8Array, from: number, limit: number): Promise<readonly number[]>
-  /** Iterates over the saved state in the order of its keys. */
-  stateEntries(): AsyncIterable<readonly [Uint8Array, Uint8Array]>
+  /** Iterates over the saved state, or over a range of it, in the order of its keys. */
+  stateEntries(range?: StateRange): AsyncIterable<readonly [Uint8Array, Uint8Array]>
   close(): Promise<void>
 }
 

@@ -13,6 +13,7 @@ import {
   RecentMap,
   type Result,
   refuse,
+  remembered,
   Turns,
   toHex,
 } from '../../core/base/index.ts'
@@ -27,11 +28,14 @@ import {
   checkHeader,
   type Decoded,
   decodeBlock,
+  type ElectionState,
   type Execution,
+  evictEnded,
   executeWholeBlock,
   type Genesis,
   innerBallotIds,
-  loadStateFrom,
+  isEvicted,
+  loadLiveState,
   neededBallots,
   type Rejection,
   type Release,
@@ -40,6 +44,7 @@ import {
   subjectsOf,
   transactionsRoot,
   type WholeBlock,
+  withLists,
 } from '../../core/ledger/index.ts'
 import type { Transport } from '../../network/index.ts'
 import type { ChainStore, FinalisedHeight } from '../../storage/index.ts'
@@ -50,6 +55,7 @@ import { type BallotVerifier, ballotJob } from '../verifier/verifier.ts'
 import type { BallotArchive } from './ballot-archive.ts'
 import { fork, offCheckpoint } from './divergence.ts'
 import { MAX_EXECUTED_BLOCKS, MAX_VERIFIED_IDS } from './limits.ts'
+import { ListLoader, type ListLoaderDependencies } from './list-loader.ts'
 import { demandKnownVersion } from './protocol-upgrade.ts'
 
 /** A block and the result of executing it on top of its parent. */
@@ -83,6 +89,12 @@ export interface CertifiedHeader {
   readonly certificate: Uint8Array
 }
 
+/** A state and the header that certifies it. */
+export interface ChainSnapshot {
+  state(): State
+  head(): CertifiedHeader | undefined
+}
+
 export interface Committed {
   readonly height: number
   readonly block: ExecutedBlock
@@ -98,7 +110,7 @@ export interface Pin {
   fits(block: Pick<WholeBlock, 'header' | 'id'>): boolean
 }
 
-export interface ChainDependencies {
+export interface ChainDependencies extends ListLoaderDependencies {
   readonly pin?: Pin | undefined
   readonly store: ChainStore
   readonly verifier: BallotVerifier
@@ -116,6 +128,9 @@ export interface CommonParts {
   readonly onFailure: (error: unknown) => void
 }
 
+/** Returns the same object until the next block, because answers cache their proofs by state. */
+const joined = remembered((state: State) => remembered((lists: ElectionState) => withLists(state, lists)))
+
 /** The chain of one node. Commits run one after the other. Executions may overlap. */
 export class Chain {
   readonly #dependencies: ChainDependencies
@@ -123,6 +138,7 @@ export class Chain {
   readonly #executed = new RecentMap<ExecutedBlock>(MAX_EXECUTED_BLOCKS)
   readonly #listeners: ((committed: Committed) => void)[] = []
   #isVerifiedElsewhere: (id: string) => boolean = () => false
+  readonly #lists: ListLoader
   #state: State
   #head: CertifiedHeader | undefined
   #committedAt: number
@@ -133,6 +149,7 @@ export class Chain {
     this.#state = state
     this.#head = head
     this.#dependencies = dependencies
+    this.#lists = new ListLoader(dependencies)
     this.#committedAt = dependencies.clock.monotonic()
   }
 
@@ -146,7 +163,7 @@ export class Chain {
   ): Promise<Chain> {
     const { store } = dependencies
     const { genesis, networkId, release } = options
-    const state = await loadStateFrom(genesis, networkId, store.stateEntries(), release)
+    const state = await loadLiveState(genesis, networkId, (range) => store.stateEntries(range), release)
     if (!state.ok) throw new NodeError('storage-damaged', `the stored state: ${state.error.detail}`)
     const height = store.height()
     if (state.value.head.height !== height) {
@@ -166,8 +183,24 @@ export class Chain {
     return new Chain(state.value, head, dependencies)
   }
 
+  /** Returns the state after the last block. It lacks the lists of ended elections; see {@link snapshot}. */
   state(): State {
     return this.#state
+  }
+
+  /**
+   * Returns the latest state with the lists of this election, which are loaded if it has ended. `host` is the
+   * client that asks. Rejects with a `NetworkError` if the node is too busy to load them, or they are damaged.
+   */
+  async snapshot(uuid: string, host = ''): Promise<ChainSnapshot> {
+    const lists = isEvicted(this.#state, uuid) ? await this.#lists.get(this.#state, uuid, host) : undefined
+    const [state, head] = [lists ? joined(this.#state)(lists) : this.#state, this.#head]
+    return { state: () => state, head: () => head }
+  }
+
+  /** Shares the lists of a snapshot with later ones, until the returned function is called. */
+  pinLists(uuid: string): () => void {
+    return this.#lists.cache.pin(uuid)
   }
 
   height(): number {
@@ -306,6 +339,7 @@ export class Chain {
   /** Waits for the running commit to end, and refuses further commits. */
   async stop(): Promise<void> {
     this.#isStopped = true
+    this.#lists.stop()
     await this.#commits.take(async () => {})
   }
 
@@ -338,9 +372,13 @@ export class Chain {
   }
 
   /** Makes a stored block the head, and tells the listeners. */
-  #advance(committed: Committed): void {
-    const { height, block, certificate } = committed
-    this.#state = committed.state
+  #advance(stored: Committed): void {
+    const { height, block, certificate } = stored
+    const { state, evicted } = evictEnded(this.#state, stored.state)
+    const committed = { ...stored, state }
+    this.#state = state
+    for (const lists of evicted) this.#lists.cache.add(lists)
+    this.#lists.cache.dropIdle()
     assert(this.#state.head.height === height, 'the state follows the chain')
     this.#head = { header: block.header, certificate }
     this.#committedAt = this.#dependencies.clock.monotonic()

@@ -38,3 +38,17 @@ assert(RECHECK_BALLOTS <= MAX_VERIFIER_JOBS, 'the background is never refused fo
 export const REVIEW_RETRY_MS = 5000
 /** Maximum number of pieces of one work that a node or trustee offers at a time: enough for two blocks. */
 export const PIECES_AT_ONCE = 8
+
+/** Maximum memory for the cached lists of ended elections, besides the largest vote (`list-cache.ts`). */
+export const MAX_CACHED_LIST_BYTES: number = 24 * 1024 * 1024
+/** How long unused lists stay in the cache. */
+export const LIST_IDLE_MS: number = 30 * 60_000
+/** Maximum memory of lists that count as small. They load in a few hundredths of a second. */
+export const SMALL_LIST_BYTES: number = 1024 * 1024
+/** How long a request waits for lists. A client gives up after ten seconds. */
+export const LIST_WAIT_MS = 8000
+/**
+ * Maximum number of requests that wait for lists. Each holds one of its protocol's 64 streams, and the voters
+ * of live elections need the others.
+ */
+export const MAX_LIST_WAITERS = 48

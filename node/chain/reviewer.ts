@@ -171,7 +171,7 @@ export class Reviewer {
     this.#counts.delete(draft.uuid)
     this.#counts.set(draft.uuid, count)
     try {
-      const state = chain.state()
+      const state = (await chain.snapshot(draft.uuid)).state()
       await clock.pause()
       const answer = await scratch(reviewInput(record, work, ballots.piece), (input) =>
         mixer(reviewJob(state, draft.uuid, work, count.rows, input), signal),

@@ -17,8 +17,9 @@ export async function loadHomeFacts({
 }: PublicHome): Promise<HomeFacts> {
   // The note stays in the home after the pages have given up their certificate.
   const hasCertificate = (settings.pages?.certificate ?? settings.pages?.acme) !== undefined
-  const [waiting, backup, backupFolder, changedAt, certificate] = await Promise.all([
+  const [waiting, damage, backup, backupFolder, changedAt, certificate] = await Promise.all([
     unansweredIn(directory).catch(() => []),
+    loadNote(directory, 'damage'),
     loadNote(directory, 'backup'),
     chosenBackupFolder(directory),
     genesis.practice === true ? undefined : lastChangeIn(directory),
@@ -31,6 +32,7 @@ export async function loadHomeFacts({
     stop,
     peerId,
     waiting,
+    ...(damage && { damage }),
     backup,
     backupFolder,
     changedAt,

@@ -60,6 +60,7 @@ export interface HomeFacts {
   /** The command that stops the node, if psephos knows how it is run. */
   readonly stop?: string | undefined
   readonly waiting: readonly Pick<WaitingDecryption, 'election' | 'name' | 'kind' | 'reason'>[]
+  readonly damage?: Notes['damage'] | undefined
   readonly backup?: Notes['backup'] | undefined
   /** The folder for backups that `psephos setup` was given. */
   readonly backupFolder?: string | undefined
@@ -162,9 +163,13 @@ function stopFirst(home: HomeFacts | undefined): string {
 }
 
 function damageTasks({ home, now, atHome }: Facts): ReturnType<Rule> {
-  const failed = home?.backup?.failed
-  if (failed?.isDamage !== true) return []
-  const found = `A backup found damage ${durationText(now - failed.at)} ago: ${sentence(failed.reason)}`
+  const [failed, damage] = [home?.backup?.failed, home?.damage]
+  const found = failed?.isDamage
+    ? `A backup found damage ${durationText(now - failed.at)} ago: ${sentence(failed.reason)}`
+    : damage &&
+      `The node found damage ${durationText(now - damage.at)} ago in the ended election "${damage.name}" ` +
+        `(${damage.uuid}), and cannot serve its receipts or its archive.`
+  if (found === undefined) return []
   return [{ urgency: 'now', text: `${found} ${stopFirst(home)}`, command: shell`psephos repair ${atHome}` }]
 }
 

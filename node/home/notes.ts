@@ -1,12 +1,12 @@
 /**
- * Saves and loads the notes in a home: what the last backup found, and the state of the pages' certificate.
+ * Saves and loads the notes in a home: the last backup, any damage, and the state of the pages' certificate.
  * They tell the operator what to do (`../health/tasks.ts`). No decision about signing depends on them, so a
  * missing or damaged note counts as no note. They hold no secret.
  */
-import { lchown, stat } from 'node:fs/promises'
+import { lchown, rm, stat } from 'node:fs/promises'
 import { isAbsolute, join } from 'node:path'
 import * as z from 'zod'
-import { fromJson, utf8 } from '../../core/base/index.ts'
+import { fromJson, Turns, utf8 } from '../../core/base/index.ts'
 import { systemFiles } from '../../storage/index.ts'
 import { replaceFile } from '../file-system.ts'
 import { KIB } from '../limits.ts'
@@ -30,6 +30,8 @@ export interface Notes {
     /** The last attempt, if it failed. `isDamage` means that the home itself is damaged. */
     readonly failed?: { readonly at: number; readonly isDamage: boolean; readonly reason: string } | undefined
   }
+  /** The ended election whose roll or board the running node has last found damaged. A repair removes it. */
+  readonly damage: { readonly at: number; readonly uuid: string; readonly name: string }
   readonly certificate: {
     /** The certificate that the pages show. Absent if they have none. */
     readonly served?: { readonly beginsAt: number; readonly expiresAt: number } | undefined
@@ -40,6 +42,7 @@ export interface Notes {
 
 export const NOTE_FILES: Readonly<Record<keyof Notes, string>> = {
   backup: 'last-backup.json',
+  damage: 'found-damage.json',
   certificate: 'pages-certificate.json',
 }
 
@@ -51,6 +54,7 @@ const SCHEMAS: { readonly [K in keyof Notes]: z.ZodType<Notes[K]> } = {
     keyless: NOTED,
     failed: z.object({ at: z.number(), isDamage: z.boolean(), reason: z.string() }).optional(),
   }),
+  damage: z.object({ at: z.number(), uuid: z.string(), name: z.string() }),
   certificate: z.object({
     served: z.object({ beginsAt: z.number(), expiresAt: z.number() }).optional(),
     problem: z.object({ reason: z.string(), advice: z.string() }).optional(),
@@ -77,4 +81,18 @@ export async function saveNote<K extends keyof Notes>(home: string, kind: K, not
   if (process.geteuid?.() !== 0) return
   const { uid, gid } = await stat(home)
   await lchown(path, uid, gid)
+}
+
+export function removeNote(home: string, kind: keyof Notes): Promise<void> {
+  return rm(join(home, NOTE_FILES[kind]), { force: true })
+}
+
+/** Returns a function that saves the note `damage`. If that fails, only the log reports the damage. */
+export function damageNoter(
+  home: string,
+  clock: { now(): number },
+): (election: Omit<Notes['damage'], 'at'>) => void {
+  const writes = new Turns()
+  return ({ uuid, name }) =>
+    void writes.take(() => saveNote(home, 'damage', { at: clock.now(), uuid, name })).catch(() => undefined)
 }

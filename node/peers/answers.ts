@@ -31,12 +31,12 @@ import {
   encodeCertifiedAnswer,
   NetworkError,
 } from '../../network/index.ts'
-import type { Chain } from '../chain/chain.ts'
+import type { Chain, ChainSnapshot } from '../chain/chain.ts'
 import type { Clock } from '../clock.ts'
 import { ELECTION_PROOFS_KEPT, LISTED_AT_ONCE } from './limits.ts'
 
 export interface AnswerSource {
-  readonly chain: Pick<Chain, 'state' | 'head'>
+  readonly chain: Pick<Chain, 'state' | 'head' | 'snapshot' | 'pinLists'>
   readonly clock: Pick<Clock, 'pause'>
 }
 
@@ -49,24 +49,28 @@ export function serveAnswers(transport: Pick<Transport, 'handle'>, source: Answe
   const state = (): ReturnType<Chain['state']> => source.chain.state()
   serve('election', (request) => electionProof(state(), accepted(decodeUuid(request))))
   serve('summary', (request) => encodeSummaryProof(proveSummary(state(), accepted(decodeUuid(request)))))
-  serve('ballot', (request) =>
-    encodeBallotProof(proveBallot(state(), accepted(decodeBallotRequest(request)))),
-  )
-  serve('growth', (request) => {
+  transport.handle('ballot', async function* (from, request, _signal, host = from) {
+    const question = accepted(decodeBallotRequest(request))
+    const snapshot = await source.chain.snapshot(question.uuid, host)
+    yield certified(snapshot, encodeBallotProof(proveBallot(snapshot.state(), question)))
+  })
+  transport.handle('growth', async function* (from, request, _signal, host = from) {
     const { uuid, ballots } = accepted(decodeGrowthRequest(request))
-    return encodeBoardGrowthProof(proveBoardGrowth(state(), uuid, ballots))
+    const snapshot = await source.chain.snapshot(uuid, host)
+    yield certified(snapshot, encodeBoardGrowthProof(proveBoardGrowth(snapshot.state(), uuid, ballots)))
   })
   serve('validators', () => encodeValidatorsProof(proveValidators(state())))
   serve('governance', () => governanceProof(state()))
   transport.handle('elections', (_from, request) => electionsAnswer(source, request))
-  transport.handle('voter', async function* (_from, request) {
-    yield* voterAnswer(source.chain, accepted(decodeVoterRequest(request)))
+  transport.handle('voter', async function* (from, request, _signal, host = from) {
+    const voter = accepted(decodeVoterRequest(request))
+    yield* voterAnswer(await source.chain.snapshot(voter.uuid, host), voter)
   })
 }
 
 /** Returns the chunks of the answer to `voter`. They all come from one state. */
 export function voterAnswer(
-  chain: AnswerSource['chain'],
+  chain: ChainSnapshot,
   { uuid, credential, wantsOffices }: VoterRequest,
 ): readonly Uint8Array[] {
   const state = chain.state()

@@ -66,7 +66,7 @@ export function createArchiveAnswers(source: ArchiveSource): ArchiveAnswers {
     readers.add(reader)
     try {
       let [taken, waitedMs] = [0, 0]
-      for await (const piece of openArchive(source, uuid)) {
+      for await (const piece of openArchive(source, uuid, host)) {
         if (signal.aborted) return
         const offeredAt = clock.monotonic()
         yield piece
@@ -91,16 +91,23 @@ export function createArchiveAnswers(source: ArchiveSource): ArchiveAnswers {
 async function* openArchive(
   { chain, ballots, clock }: ArchiveSource,
   uuid: string,
+  host: string,
 ): AsyncGenerator<Uint8Array> {
-  const state = chain.state()
-  yield certified(chain, encodeElectionProof(proveElection(state, uuid)))
-  const record = electionRecord(state, uuid)
-  if (record?.board === undefined) return
-  const textOf = ballots.texts()
-  const text = async (id: Uint8Array): Promise<string> => {
-    await clock.pause()
-    return textOf(id)
+  const snapshot = await chain.snapshot(uuid, host)
+  const state = snapshot.state()
+  const unpin = chain.pinLists(uuid)
+  try {
+    yield certified(snapshot, encodeElectionProof(proveElection(state, uuid)))
+    const record = electionRecord(state, uuid)
+    if (record?.board === undefined) return
+    const textOf = ballots.texts()
+    const text = async (id: Uint8Array): Promise<string> => {
+      await clock.pause()
+      return textOf(id)
+    }
+    const entries = boardStream(state, uuid, text, ballots.piece)
+    yield* archivePieces(archiveTimestamp(record), entries, ARCHIVE_PIECE_BYTES)
+  } finally {
+    unpin()
   }
-  const entries = boardStream(state, uuid, text, ballots.piece)
-  yield* archivePieces(archiveTimestamp(record), entries, ARCHIVE_PIECE_BYTES)
 }

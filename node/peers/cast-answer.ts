@@ -3,7 +3,7 @@
  * voter needs one request for the ballot and its proof.
  */
 import { equalBytes, toHex } from '../../core/base/index.ts'
-import { encodeBallotProof, isOnBoard, proveBallot, replacingId } from '../../core/ledger/index.ts'
+import { encodeBallotProof, isEvicted, isOnBoard, proveBallot, replacingId } from '../../core/ledger/index.ts'
 import {
   decodeCastRequest,
   encodeOutcomes,
@@ -28,7 +28,7 @@ export function castAnswer(dependencies: CastDependencies): RequestHandler {
   const { chain, clock, pool, submissions } = dependencies
   const waitUntil = createWaits(dependencies)
   const nextBatch = createCastBatches(dependencies)
-  return async function* (from, request, signal) {
+  return async function* (from, request, signal, host = from) {
     const cast = accepted(decodeCastRequest(request))
     const { uuid, ballotId, credential } = cast
     const until = clock.monotonic() + Math.min(cast.waitMs, MAX_CAST_WAIT_MS)
@@ -42,8 +42,16 @@ export function castAnswer(dependencies: CastDependencies): RequestHandler {
     const isDue = entry !== undefined && equalBytes(entry.bytes, cast.bytes) && pool.dueAt([entry]) === 0
     if (isDue && !isOver()) await waitUntil(isOver)
     yield encodeOutcomes(outcomes)
-    if (signal.aborted || !isOnBoard(chain.state(), uuid, ballotId)) return
-    yield certified(chain, encodeBallotProof(proveBallot(chain.state(), { uuid, ballotId, credential })))
+    // A refused ballot must not make the node load an ended election.
+    const isTaken = outcomes.some(({ code }) => code === 'accepted' || code === 'known')
+    if (signal.aborted || (!isTaken && isEvicted(chain.state(), uuid))) return
+    // Without a proof, the client asks again.
+    const snapshot = await chain.snapshot(uuid, host).catch(() => undefined)
+    if (snapshot === undefined || !isOnBoard(snapshot.state(), uuid, ballotId)) return
+    yield certified(
+      snapshot,
+      encodeBallotProof(proveBallot(snapshot.state(), { uuid, ballotId, credential })),
+    )
   }
 }
 

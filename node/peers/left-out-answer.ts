@@ -2,7 +2,7 @@
  * Serves the ballots that were left out of a closed election's bulletin board. A ballot is left out if its
  * voter was struck off the roll, or if it stayed sealed.
  */
-import { electionRecord, leftOutBallots, leftOutCount } from '../../core/ledger/index.ts'
+import { electionRecord, leftOutBallots, leftOutCount, sortedBallots } from '../../core/ledger/index.ts'
 import { decodeLeftOutRequest, encodePlacedBallot, NetworkError } from '../../network/index.ts'
 import type { BoardArchive } from '../chain/ballot-archive.ts'
 import type { Chain } from '../chain/chain.ts'
@@ -10,7 +10,7 @@ import type { Clock } from '../clock.ts'
 import { accepted } from './answers.ts'
 
 export interface LeftOutSource {
-  readonly chain: Pick<Chain, 'state'>
+  readonly chain: Pick<Chain, 'state' | 'snapshot'>
   readonly ballots: Pick<BoardArchive, 'transaction'>
   readonly clock: Pick<Clock, 'pause'>
 }
@@ -26,14 +26,19 @@ export async function* leftOutAnswer(
   request: Uint8Array,
   { chain, ballots, clock }: LeftOutSource,
   signal: AbortSignal,
+  host: string,
   ballotsAtOnce: number = BALLOTS_AT_ONCE,
 ): AsyncGenerator<Uint8Array> {
   const { uuid, from } = accepted(decodeLeftOutRequest(request))
-  const state = chain.state()
-  const record = electionRecord(state, uuid)
+  const record = electionRecord(chain.state(), uuid)
   if (record === undefined || leftOutCount(record) === 0) return
+  // Take a snapshot for each search, so that a slow reader keeps no lists in memory.
+  const search = async (start: number) => {
+    const state = (await chain.snapshot(uuid, host)).state()
+    return [...leftOutBallots(state, uuid, start, Math.min(start + ballotsAtOnce, sortedBallots(record)))]
+  }
   for (let start = from; start < record.ballots; start += ballotsAtOnce) {
-    for (const { position, id } of leftOutBallots(state, uuid, start, start + ballotsAtOnce)) {
+    for (const { position, id } of await search(start)) {
       if (signal.aborted) return
       const transaction = await ballots.transaction(id)
       if (transaction === undefined)

@@ -43,7 +43,7 @@ import { lightAnswer } from './light-answer.ts'
 import { MAX_BLOCKS_ANSWER_BYTES } from './limits.ts'
 import { offeredAnswer } from './offered-answer.ts'
 import { aroundAnswer, envelopesAnswer, type RelayDependencies } from './relay.ts'
-import { watchAnswer } from './watch-answer.ts'
+import { type WatchDependencies, watchAnswer } from './watch-answer.ts'
 
 export interface ResponderDependencies extends Omit<CommonParts, 'logger' | 'onFailure'>, RelayDependencies {
   readonly store: ChainStore
@@ -64,10 +64,17 @@ export function answerRequests(dependencies: ResponderDependencies): void {
   serveAnswers(transport, dependencies)
   serveChain(dependencies)
   serveNode(dependencies)
-  transport.handle('watch', watchAnswer({ ...dependencies, lookUp: (voter) => voterAnswer(chain, voter) }))
+  const lookUp: WatchDependencies['lookUp'] = (voter, host) =>
+    chain.snapshot(voter.uuid, host).then(
+      (snapshot) => voterAnswer(snapshot, voter),
+      () => [],
+    )
+  transport.handle('watch', watchAnswer({ ...dependencies, lookUp }))
   const archive = createArchiveAnswers(dependencies)
   transport.handle('archive', (from, request, signal, host = from) => archive(request, signal, host))
-  transport.handle('left-out', (_from, request, signal) => leftOutAnswer(request, dependencies, signal))
+  transport.handle('left-out', (from, request, signal, host = from) =>
+    leftOutAnswer(request, dependencies, signal, host),
+  )
   transport.handle(
     'envelopes',
     envelopesAnswer(dependencies, async function* (from, request, signal, host = from) {

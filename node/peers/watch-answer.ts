@@ -22,8 +22,11 @@ import { HALL_LEAD_MS, MAX_REMEMBERED_CHANGES, PROOFS_AT_ONCE } from './limits.t
 export interface WatchDependencies {
   readonly chain: { state(): State; onCommit(listener: () => void): void }
   readonly clock: Clock
-  /** Returns the chunks of the answer to `voter`. */
-  readonly lookUp: (voter: VoterRequest) => readonly Uint8Array[]
+  /** Returns the chunks of the answer to `voter`, or none if the client must ask for them itself. */
+  readonly lookUp: (
+    voter: VoterRequest,
+    host: string,
+  ) => readonly Uint8Array[] | Promise<readonly Uint8Array[]>
 }
 
 export function watchAnswer({ chain, clock, lookUp }: WatchDependencies): RequestHandler {
@@ -41,7 +44,7 @@ export function watchAnswer({ chain, clock, lookUp }: WatchDependencies): Reques
     ])
     wakeAll([...new Set(due)], clock)
   })
-  return async function* (_from, bytes, signal) {
+  return async function* (from, bytes, signal, host = from) {
     const request = accepted(decodeWatchRequest(bytes))
     const recent = scopes[request.scope]
     const { changed, isComplete } = recent.since(request)
@@ -53,7 +56,7 @@ export function watchAnswer({ chain, clock, lookUp }: WatchDependencies): Reques
     yield encodeChanges(changes)
     if (signal.aborted || voter === undefined || !changes.changed.some(({ uuid }) => uuid === voter.uuid))
       return
-    const proofs = lookUp(voter)
+    const proofs = await lookUp(voter, host)
     if (proofs.reduce((sum, { length }) => sum + length, 0) <= MAX_WATCHED_VOTER_BYTES) yield* proofs
   }
 }

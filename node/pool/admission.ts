@@ -3,6 +3,7 @@ import {
   checkTransaction,
   type Decoded,
   innerBallotId,
+  isEvicted,
   isOnBoard,
   type State,
 } from '../../core/ledger/index.ts'
@@ -11,6 +12,7 @@ import type { PoolOutcome } from './entry.ts'
 export const MINUTE_MS = 60_000
 
 const TAKEN: PoolOutcome = { code: 'accepted', detail: 'waiting for a block' }
+export const ON_BOARD: PoolOutcome = { code: 'known', detail: 'on the board already' }
 
 /**
  * The outcome for a ballot whose voter has already cast the maximum number of ballots in this minute. The
@@ -54,8 +56,9 @@ export function admissionOf({ transaction, hash }: Decoded, state: State, now: n
   if (transaction.kind !== 'ballot') return checked.error
   if (checked.error.code === 'too-often')
     return checkTransaction(state, transaction, minuteAfter(time)).ok ? EARLY : TOO_MANY
-  const isKnown = isOnBoard(state, transaction.ballot.uuid, innerBallotId({ transaction }) ?? hash)
-  return isKnown ? { code: 'known', detail: 'on the board already' } : checked.error
+  const [{ uuid }, ballotId] = [transaction.ballot, innerBallotId({ transaction }) ?? hash]
+  if (isEvicted(state, uuid)) return { ...checked.error, unlessFinal: ballotId }
+  return isOnBoard(state, uuid, ballotId) ? ON_BOARD : checked.error
 }
 
 /** Returns the time that a block would get now. */

@@ -27,6 +27,11 @@ export interface PoolOutcome {
    * never forward a wrong accelerator.
    */
   readonly hasWrongAccelerator?: true
+  /**
+   * The id of a refused ballot whose board is not in memory. Before the pool answers, it looks the id up in the
+   * database's index, which costs far less than loading the board.
+   */
+  readonly unlessFinal?: Uint8Array
 }
 
 /**

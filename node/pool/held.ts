@@ -1,5 +1,7 @@
 /** Defines the pool's record of a transaction, and the outcomes that the pool reports to senders. */
 import { assert } from '../../core/base/index.ts'
+import type { Chain } from '../chain/chain.ts'
+import { ON_BOARD } from './admission.ts'
 import type { PoolEntry, PoolOutcome } from './entry.ts'
 import type { Link } from './line.ts'
 
@@ -55,16 +57,24 @@ export const SLOT_FULL: PoolOutcome = { code: 'busy', detail: 'others for the sa
 export const UNREAD: PoolOutcome = { code: 'busy', detail: 'not read, because many before it were malformed' }
 export const OVER_BUDGET: PoolOutcome = { code: 'busy', detail: 'too many transactions from this peer' }
 
-export async function outcomesOf(received: readonly Received[]): Promise<readonly PoolOutcome[]> {
+export async function outcomesOf(
+  received: readonly Received[],
+  chain: Pick<Chain, 'isFinal'>,
+): Promise<readonly PoolOutcome[]> {
   const verifying = received.map((one) => ('repeats' in one ? one.repeats : 'entry' in one ? one : undefined))
   await Promise.all(new Set(verifying.map((one) => one?.settled)))
-  return received.map((one, i) => {
+  const outcomes = received.map((one, i): PoolOutcome => {
     if ('code' in one) return one
     const outcome = verifying[i]?.outcome
     assert(outcome !== undefined, 'a verified transaction has an outcome')
     if (!('repeats' in one)) return outcome
     // Leave out `hasWrongAccelerator`. Only the first copy's accelerator was checked, and the duplicate may
     // have come with a different one.
-    return outcome.code === 'accepted' ? KNOWN : { code: outcome.code, detail: outcome.detail }
+    const { hasWrongAccelerator: _, ...repeated } = outcome
+    return outcome.code === 'accepted' ? KNOWN : repeated
   })
+  for (const [i, { code, detail, unlessFinal }] of outcomes.entries())
+    if (unlessFinal !== undefined)
+      outcomes[i] = (await chain.isFinal(unlessFinal)) ? ON_BOARD : { code, detail }
+  return outcomes
 }

@@ -246,7 +246,7 @@ export class Pool {
         .finally(() => this.#holdings.leave(entries, from))
       for (const one of entries) one.settled = settled
     }
-    return outcomesOf(received)
+    return outcomesOf(received, this.#chain)
   }
 
   /**

@@ -22,7 +22,7 @@ import { SILENCE } from '../agreement/journal-record.ts'
 import { loadManifest } from '../backup/manifest.ts'
 import { replaceFile } from '../file-system.ts'
 import { dataPaths, exists, once, readHome } from '../home/home.ts'
-import { loadNote, saveNote } from '../home/notes.ts'
+import { loadNote, removeNote, saveNote } from '../home/notes.ts'
 import { DECRYPTED_PATH, openDecryptions } from '../home/trustee-decryptions.ts'
 import type { AskPassphrase } from '../keys/keys.ts'
 import { throwNodeError } from '../lifetime.ts'
@@ -134,6 +134,7 @@ async function carryOut(plan: Plan, work: Work): ReturnType<Repair['carryOut']> 
     setAside.push(`${path}${suffix}`)
   }
   for (const step of plan.steps) await carryOutStep(step, keep, work)
+  if (plan.next === 'start') await removeNote(home, 'damage')
   const note = await loadNote(home, 'backup')
   // The damage that the last backup has found is gone.
   if (plan.next === 'start' && note?.failed?.isDamage)

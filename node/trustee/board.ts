@@ -13,6 +13,7 @@ import {
   electionCeremony,
   electionRecord,
   flatRows,
+  hasEnded,
   hasLeft,
   isLastCounting,
   liveElections,
@@ -142,6 +143,7 @@ export function createChainBoard({
       const state = chain.state()
       if (electionRecord(state, uuid)?.mixing?.shuffles.length !== record.mixing?.shuffles.length)
         return refuse('later', 'the ballots were shuffled again')
+      if (hasEnded(electionRecord(state, uuid))) return refuse('later', 'the count has ended')
       const rows = record.review ? reviewer?.rows(record) : flatRows(rowsToShuffle(state, uuid) ?? [])
       return rows === undefined ? refuse('later', 'not all shuffles are verified yet') : ok(rows)
     },

@@ -26,6 +26,7 @@ import {
   type ElectionRecord,
   electionCeremony,
   electionRecord,
+  isEvicted,
   isVoid,
   memberNumber,
   trusteePlace,
@@ -50,7 +51,7 @@ interface Options {
 }
 
 export interface EnvelopesDependencies {
-  readonly chain: Pick<Chain, 'state'>
+  readonly chain: Pick<Chain, 'state' | 'snapshot'>
   readonly ballots: Pick<BallotArchive, 'ballot'>
   readonly sealer: Sealer
   readonly random: Random
@@ -127,7 +128,7 @@ export class EnvelopeAnswers {
     signal: AbortSignal,
   ): Promise<Uint8Array> {
     const { chain, ballots, sealer } = this.#dependencies
-    const state = chain.state()
+    let state = chain.state()
     const record = electionRecord(state, uuid)
     if (record?.returnKey === undefined) throw refusal('this node knows no key of return codes for it')
     if (isVoid(record)) throw refusal('the election is cancelled or abandoned')
@@ -135,6 +136,7 @@ export class EnvelopeAnswers {
     this.#members.set(uuid, member)
     if (member === 'none') throw refusal('this node has no share of the key of the return codes')
     if (credential === undefined) return member.proof
+    if (isEvicted(state, uuid)) state = (await chain.snapshot(uuid, host)).state()
     const id = ballotThatCounts(state, uuid, credential)
     if (id === undefined) throw refusal('no ballot of this credential counts')
     const seal: Seal = async () => {

@@ -14,7 +14,12 @@ export class Lanes {
   readonly #ends = new Map<string, Promise<void>>()
   /** One callback for each lane that waits for its turn. Calling it starts the lane's next job. */
   readonly #waiting: (() => void)[] = []
+  readonly #maxRunning: number
   #running = 0
+
+  constructor(maxRunning: number = MAX_TRUSTEE_LANES) {
+    this.#maxRunning = maxRunning
+  }
 
   /** Runs `work` after all earlier work of the same lane has ended. */
   run<T>(lane: string, work: () => Promise<T>): Promise<T> {
@@ -37,7 +42,7 @@ export class Lanes {
   }
 
   async #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    if (this.#running < MAX_TRUSTEE_LANES) this.#running++
+    if (this.#running < this.#maxRunning) this.#running++
     else await new Promise<void>((start) => this.#waiting.push(start))
     try {
       return await work()

@@ -48,7 +48,7 @@ describe('an administrator who floods a trustee with ballots', () => {
     const answers = new EnvelopeAnswers(
       { networkId: network.networkId, seed: seedOf(network.genesis.trustees[0]!.name) },
       {
-        chain: { state },
+        chain: { state, snapshot: async () => ({ state, head: () => undefined }) },
         ballots: { ballot: async () => (votes[0] as TransactionOf<'ballot'>).ballot },
         sealer: {
           seal: ({ election }) =>

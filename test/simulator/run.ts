@@ -119,8 +119,12 @@ export async function run(options: RunOptions): Promise<Outcome> {
     tell,
   })
   trace.fault(clock.now(), describe(plan))
-  const heads = (): readonly Head[] =>
-    world.correct().flatMap((machine) => headOf(machine, facts.election.uuid, ground.credentials) ?? [])
+  const heads = async (): Promise<readonly Head[]> => {
+    const all = world.correct().map((machine) => headOf(machine, facts.election.uuid, ground.credentials))
+    // A node that has restarted since the count loads the election's lists, and pauses meanwhile.
+    await clock.run(clock.now(), () => true)
+    return (await Promise.all(all)).flatMap((head) => head ?? [])
+  }
   await bench.guard(() =>
     hermetic(async () => {
       const isOver = (): boolean => bench.isOver
@@ -131,10 +135,10 @@ export async function run(options: RunOptions): Promise<Outcome> {
       while (!isOver() && !goals.areReached(clock.now()) && clock.now() <= goals.deadlineMs) {
         await clock.run(clock.now() + LOOK_EVERY_MS, isOver)
       }
-      tell({ type: 'ended', heads: heads() })
+      tell({ type: 'ended', heads: await heads() })
     }),
   )
-  const phases = heads().map(({ phase }) => phase)
+  const isTallied = world.correct().some((machine) => areTallied([machine], facts.election.uuid))
   const changes = decidedBy(world.correct(), ground.governance.decisions)
   world.end()
   return {
@@ -150,7 +154,7 @@ export async function run(options: RunOptions): Promise<Outcome> {
     rules: Object.fromEntries(tally.rules),
     adversaries: [...new Set(plan.adversaries.values())],
     livenessMs: goals.reachedAfterMs,
-    isTallied: phases.includes('tallied'),
+    isTallied,
   }
 }
 

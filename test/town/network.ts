@@ -1,9 +1,15 @@
 /** Runs the real ledger for the town, with a trustee, and serves it to the real client. */
 import type { Connection } from '../../apps/office/network.ts'
+import { unwrap } from '../../core/base/index.ts'
 import {
+  type Block,
   buildBlock,
   checkTransaction,
   type ElectionRecord,
+  type ExecutionInputs,
+  evictEnded,
+  executeBlock,
+  genesisState,
   type Transaction,
 } from '../../core/ledger/index.ts'
 import type { SubmitOutcome } from '../../network/index.ts'
@@ -40,8 +46,16 @@ export class Network {
   block(transactions: readonly Transaction[], time = this.time + BLOCK_MS): readonly string[] {
     const inputs = ledger.inputsOf(this.chain, transactions, () => true)
     const { block, execution, rejected } = buildBlock(this.chain.state, transactions, time, inputs)
+    this.#executeEvicted(block, inputs)
     ledger.commit(this.chain, block, execution, transactions)
     return rejected.map(({ rejection }) => rejection.detail)
+  }
+
+  /** Fails unless the block has the same state root on a node, which lacks the lists of ended elections. */
+  #executeEvicted(block: Block, inputs: ExecutionInputs): void {
+    const { genesis, networkId, state } = this.chain
+    const node = evictEnded(genesisState(genesis, networkId), state)
+    if (node.evicted.length > 0) unwrap(executeBlock(node.state, block, inputs))
   }
 
   /** Says what a pool would answer. */

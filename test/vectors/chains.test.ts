@@ -18,6 +18,7 @@ import {
 } from '../../core/ledger/index.ts'
 import { FIRST_VERSIONS } from '../support/ledger/first-versions.ts'
 import { assertAsRecorded, loadChains, movedElections, type ReplayedBlock } from './chains/recording.ts'
+import { assertRestarts } from './chains/restart.ts'
 
 /** A text, with the first and the last version whose chains have it. */
 type Row<T = string> = readonly [text: T, from: number, until?: number]
@@ -165,10 +166,10 @@ function assertHoldsEndings(blocks: readonly ReplayedBlock[], version: number): 
 
 describe('recorded chains', () => {
   for (let version = OLDEST_VERSION; version <= NEWEST_VERSION; version++)
-    it(`of version ${version} execute as recorded, and hold every kind, move and stored reason`, () => {
-      const blocks = loadChains(`version-${version}`)
-        .flatMap(assertAsRecorded)
-        .filter(({ header }) => (header.version ?? OLDEST_VERSION) === version)
+    it(`of version ${version} execute as recorded, and hold every kind, move and stored reason`, async () => {
+      const chains = loadChains(`version-${version}`).map(assertAsRecorded)
+      for (const chain of chains) await assertRestarts(chain)
+      const blocks = chains.flat().filter(({ header }) => (header.version ?? OLDEST_VERSION) === version)
       const kinds = blocks.flatMap(({ transactions }) => transactions.map(({ kind }) => kind))
       assertHolds(kinds, Object.entries(FIRST_VERSIONS), version)
       if (version >= ENDINGS) return assertHoldsEndings(blocks, version)

@@ -13,6 +13,7 @@ import { withBallotNumbers } from '../mixing/mixnet.ts'
 import { applies } from '../protocol-version.ts'
 import { isUnusedSpare, revocationOf } from '../record/course.ts'
 import {
+  asLoaded,
   boardPosition,
   countingBallot,
   type ElectionState,
@@ -79,7 +80,8 @@ function checkRoom(ballots: number): Checked {
 }
 
 function verifyVoter({ ballot, replacement }: TransactionOf<'ballot'>, { find }: Known): Checked {
-  const election = find(ballot.uuid)?.election
+  const entry = find(ballot.uuid)
+  const election = entry && asLoaded(entry).election
   if (election === undefined) return refuse('not-open', 'the election has no key yet')
   const proved = verifyAnyBallots(election, [ballot])[0]!
   const verified = proved.ok && replacement ? verifyReplacement(ballot, replacement) : proved

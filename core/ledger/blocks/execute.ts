@@ -13,10 +13,18 @@ import { checkIn, verifyIn } from '../kinds/check.ts'
 import { dependsOnState, kindOf, uuidOf } from '../kinds/kinds.ts'
 import { encodeCeremony } from '../record/ceremony-ssz.ts'
 import { encodeRecord } from '../record/record.ts'
-import { type ElectionState, type Find, sealed, type TallyChanges } from '../state/election-state.ts'
+import { hasEnded } from '../record/status.ts'
+import {
+  asLive,
+  asLoaded,
+  type ElectionEntry,
+  type Find,
+  sealed,
+  type TallyChanges,
+} from '../state/election-state.ts'
 import { ceremonyKey, changeLog, headCodec, headKey, recordKey } from '../state/image.ts'
 import {
-  findElection,
+  findEntry,
   finderIn,
   nextRules,
   type State,
@@ -25,7 +33,7 @@ import {
   withKeysAt,
 } from '../state/state.ts'
 import type { Decoded } from '../transactions/decoded.ts'
-import type { Applying } from '../transactions/kind.ts'
+import { type Applying, isRecordKind } from '../transactions/kind.ts'
 import type { Checked, Transaction } from '../transactions/transaction.ts'
 import { elementAt } from '../trees/vector.ts'
 import type { Block, BlockHeader, BlockRejection, Change, ExecutionInputs } from '../types.ts'
@@ -45,7 +53,7 @@ export interface Workspace extends Applying {
   /** The state before the block, with the block's drafts, convictions and decisions so far. */
   state: State
   /** The elections that this block has changed, by index. These versions supersede the ones in `state`. */
-  readonly touched: Map<number, ElectionState>
+  readonly touched: Map<number, ElectionEntry>
   /** The changes to the tallies, by election. They are applied together at the end, which is cheaper. */
   readonly counted: Map<number, WeightedBallot[]>
 }
@@ -57,7 +65,7 @@ export function openWorkspace(state: State, time: number, inputs: ExecutionInput
   // This block's state root commits to the keys of the validators, administrators and registrars for the
   // next block. This block's height is `head.height + 1`, so the next block's is `head.height + 2`.
   const governed = withKeysAt(beginGovernance(state, log), state.head.height + 2)
-  const touched = passTime(state, moment, log)
+  const touched: Workspace['touched'] = passTime(state, moment, log)
   const workspace: Workspace = {
     state: governed,
     versionRules: nextRules(state),
@@ -69,7 +77,7 @@ export function openWorkspace(state: State, time: number, inputs: ExecutionInput
     cast: new Map(),
     counted: new Map(),
     find: (uuid) => {
-      const election = findElection(workspace.state, uuid)
+      const election = findEntry(workspace.state, uuid)
       return election && (touched.get(election.index) ?? election)
     },
     touch: (election) => void touched.set(election.index, election),
@@ -99,13 +107,16 @@ function apply(workspace: Workspace, decoded: Decoded): Checked {
   }
   const election = workspace.find(uuidOf(transaction))
   assert(election !== undefined, 'a checked transaction belongs to an election')
-  const applied = kind.apply(upgraded(election, workspace), transaction, workspace, decoded)
+  const current = upgraded(election, workspace)
+  const applied = isRecordKind(kind)
+    ? kind.apply(current, transaction, workspace, decoded)
+    : kind.apply(asLive(current), transaction, workspace, decoded)
   if (!applied.ok) return applied
   workspace.touch(applied.value)
   return ok(undefined)
 }
 
-function tallyOf({ inputs, counted }: Workspace, { index }: ElectionState): TallyChanges {
+function tallyOf({ inputs, counted }: Workspace, { index }: ElectionEntry): TallyChanges {
   const changes = counted.get(index) ?? []
   counted.set(index, changes)
   const restore = (id: Uint8Array, weight: bigint): void => {
@@ -129,7 +140,7 @@ export function closeWorkspace(workspace: Workspace): State {
   let { state } = workspace
   for (const [index, election] of [...workspace.touched].sort(([a], [b]) => a - b)) {
     const block = workspace.cast.get(index)
-    const voted = block === undefined ? election : applyBallots(election, block, workspace)
+    const voted = block === undefined ? election : applyBallots(asLoaded(election), block, workspace)
     const done = sealed(withCounted(voted, workspace.counted.get(index) ?? []))
     const before = elementAt(state.inside.elections, index).ceremony
     state = withElection(state, done)
@@ -140,10 +151,11 @@ export function closeWorkspace(workspace: Workspace): State {
   return state
 }
 
-function withCounted(election: ElectionState, ballots: readonly WeightedBallot[]): ElectionState {
-  if (ballots.length === 0) return election
+function withCounted(entry: ElectionEntry, ballots: readonly WeightedBallot[]): ElectionEntry {
+  if (ballots.length === 0) return entry
+  const election = asLoaded(entry)
   assert(election.tally !== undefined, 'an open election has a tally')
-  return { ...election, tally: addBallots(election.tally, ballots) }
+  return changed(election, { tally: addBallots(election.tally, ballots) })
 }
 
 /** Completes the execution. Returns the state with this block as its head, and all changes to be stored. */
@@ -208,5 +220,7 @@ function withdrawnBy(transaction: Transaction, find: Find): readonly Uint8Array[
   if (kind.withdraws === undefined) return []
   if (kind.phases === 'none') return kind.withdraws(find, transaction)
   const election = find(uuidOf(transaction))
-  return election === undefined ? [] : kind.withdraws(election, transaction)
+  return election === undefined || hasEnded(election.record)
+    ? []
+    : kind.withdraws(asLive(election), transaction)
 }

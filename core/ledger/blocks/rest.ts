@@ -16,7 +16,7 @@ import { applies, longestHeartbeatMs, NEWEST_VERSION, type RestTimes } from '../
 import { companionOf } from '../record/companion.ts'
 import { statusOf } from '../record/status.ts'
 import { genesisAt } from '../state/amendments.ts'
-import { type ElectionState, recordsIn } from '../state/election-state.ts'
+import { asLive, type ElectionState, recordsIn } from '../state/election-state.ts'
 import { nextTurnOf } from '../state/life.ts'
 import type { State } from '../state/state.ts'
 import { finderIn, governance, nextBlock, nextRules } from '../state/state.ts'
@@ -35,7 +35,7 @@ export function restsUntil(state: State): number | undefined {
   const { head, inside } = state
   let until = head.time + times.restMs
   for (const index of inside.live) {
-    const election = elementAt(inside.elections, index)
+    const election = asLive(elementAt(inside.elections, index))
     if (isBusy(election, head.time) || expectsBallots(election, head.time, times)) return undefined
     // Wake a whole rest early, so that the chain shows every standstill shortly before a deadline.
     until = Math.min(until, nextDeadlineOf(election) - times.restMs)
@@ -53,7 +53,7 @@ export function heartbeatAfter(state: State): number {
   const times = restTimesOf(state)
   if (times === undefined || !applies('slowHeartbeat', nextBlock(state))) return parameters.heartbeatMs
   const isUrgent = (index: number): boolean => {
-    const election = elementAt(inside.elections, index)
+    const election = asLive(elementAt(inside.elections, index))
     return nextDeadlineOf(election) <= head.time + times.quietMs || isBusy(election, head.time)
   }
   const isQuick = isGoverning(state) || inside.live.some(isUrgent) || hasOutdatedWait(state)

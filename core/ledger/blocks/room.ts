@@ -4,7 +4,7 @@ import { compareBytes, ok, type Result, refuse } from '../../base/index.ts'
 import { kindOf } from '../kinds/kinds.ts'
 import * as limits from '../limits.ts'
 import { applies } from '../protocol-version.ts'
-import { findElection, nextBlock, nextRules, type State } from '../state/state.ts'
+import { findEntry, nextBlock, nextRules, type State } from '../state/state.ts'
 import type { Decoded } from '../transactions/decoded.ts'
 import type { CeremonySize, Prices } from '../transactions/kind.ts'
 import type { Transaction } from '../transactions/transaction.ts'
@@ -69,7 +69,7 @@ export function blockRoom(state?: State): BlockRoom {
  * does no harm: the block must then also contain the attempt's dealings, which cost more than the difference.
  */
 function ceremonySize(state: State, uuid: string, keysInBlock: number): CeremonySize {
-  const election = findElection(state, uuid)
+  const election = findEntry(state, uuid)
   const members = election?.ceremony.members ?? []
   return {
     threshold: election?.record.draft.trusteeThreshold ?? 0,

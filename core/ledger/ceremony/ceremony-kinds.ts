@@ -7,7 +7,7 @@ import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { POINT_BYTES } from '../../crypto/index.ts'
 import { POLYNOMIAL_OVERHEAD_BYTES } from '../limits.ts'
 import { allTrustees, trusteeName, trusteePlace } from '../record/trustees.ts'
-import type { ElectionState } from '../state/election-state.ts'
+import { asLoaded, type ElectionState } from '../state/election-state.ts'
 import type { ChangeLog } from '../state/image.ts'
 import { failed, frozen } from '../state/life.ts'
 import { withoutRolls } from '../state/update.ts'
@@ -175,7 +175,8 @@ function proofsOf<T extends CeremonyAct>(
   faultOf: (election: ElectionState, act: T, networkId: Uint8Array) => string | undefined,
 ): Proofs<T> {
   const verify = (act: T, known: Known): Checked =>
-    inElection(act.uuid, known, (election) => {
+    inElection(act.uuid, known, (entry) => {
+      const election = asLoaded(entry)
       const fault = faultOf(election, act, known.state.networkId)
       if (fault === undefined) return ok(undefined)
       return refuse(code, `of ${trusteeName(election.record.draft, authorPlace(election, act))}: ${fault}`)

@@ -2,7 +2,7 @@
 import * as limits from '../limits.ts'
 import { causeOf } from '../reasons.ts'
 import { closingOf } from '../record/course.ts'
-import type { ElectionState } from '../state/election-state.ts'
+import { asLive, type ElectionEntry } from '../state/election-state.ts'
 import { cancelled, failed, opened, resumed } from '../state/life.ts'
 import { revised, withChanges, withCourse, withoutRequests, withoutRolls } from '../state/update.ts'
 import type { Applying } from '../transactions/kind.ts'
@@ -11,18 +11,18 @@ import { givingUpFrom, isVoterChange } from './allowed.ts'
 import { weightOf, withVoterChange } from './spares.ts'
 
 export function withMade(
-  election: ElectionState,
+  election: ElectionEntry,
   request: ChangeRequest,
   signers: readonly number[],
   block: Applying,
-): ElectionState {
+): ElectionEntry {
   const next = withEffect(election, request, block)
   const entry = {
     request,
     signers,
     time: block.time,
-    ballots: election.ballots.length,
-    weight: isVoterChange(request.change) ? weightOf(election, request.change) : 0n,
+    ballots: election.record.ballots,
+    weight: isVoterChange(request.change) ? weightOf(asLive(election), request.change) : 0n,
     hadBallot: next.record.voted < election.record.voted,
   }
   return withChanges(revised(next), ({ made }) => ({ made: [...made, entry] }))
@@ -31,10 +31,10 @@ export function withMade(
 const CLOSINGS = ['close', 'move'] as const
 
 function withEffect(
-  election: ElectionState,
+  election: ElectionEntry,
   { change, reason }: ChangeRequest,
   block: Applying,
-): ElectionState {
+): ElectionEntry {
   const { time, log } = block
   switch (change.kind) {
     case 'cancel':
@@ -42,13 +42,13 @@ function withEffect(
         ? cancelled(withoutRolls(election, log), reason, time)
         : failed(election, causeOf('countGivenUp', { reason }))
     case 'open':
-      return withCourse(opened(election), { awaitsOpening: undefined, openedAt: time })
+      return withCourse(opened(asLive(election)), { awaitsOpening: undefined, openedAt: time })
     case 'close': {
       const closesAt = Math.min(closingOf(election.record), time + limits.CLOSING_NOTICE_MS)
-      return withCourse(withoutRequests(election, CLOSINGS), { closesAt, reopenUntil: undefined })
+      return withCourse(withoutRequests(asLive(election), CLOSINGS), { closesAt, reopenUntil: undefined })
     }
     case 'move':
-      return withCourse(withoutRequests(resumed(election), CLOSINGS), {
+      return withCourse(withoutRequests(resumed(asLive(election)), CLOSINGS), {
         reopenUntil: undefined,
         closesAt: change.to,
       })
@@ -56,6 +56,6 @@ function withEffect(
       // Ballots and tally stay as they are. The count reads the withdrawal from the list of changes.
       return election
     default:
-      return withVoterChange(election, change, block)
+      return withVoterChange(asLive(election), change, block)
   }
 }

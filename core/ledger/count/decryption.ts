@@ -21,7 +21,7 @@ import {
   trusteePlace,
   verificationKeyOf,
 } from '../record/trustees.ts'
-import { type ElectionState, withRecord } from '../state/election-state.ts'
+import { asLoaded, type ElectionState, withRecord } from '../state/election-state.ts'
 import { withFactorProof } from '../state/update.ts'
 import type { Known } from '../transactions/kind.ts'
 import { type Applied, capped, decryptionPoints, type Kind } from '../transactions/kind.ts'
@@ -71,7 +71,8 @@ function checkDecryption(
 }
 
 function verifyDecryption(transaction: TransactionOf<'partialDecryption'>, { find }: Known): Checked {
-  const found = find(transaction.uuid)
+  const entry = find(transaction.uuid)
+  const found = entry && asLoaded(entry)
   if (found?.election === undefined || found.tally === undefined)
     return refuse('wrong-phase', 'the election has no tally yet')
   const { record, ceremony } = found

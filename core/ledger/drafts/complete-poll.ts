@@ -9,15 +9,15 @@ import { MAX_ELECTORATES } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { canSharePoll, electorateUuid, givesPollId } from '../record/poll.ts'
 import { pollIdIn } from '../record/poll-id.ts'
-import type { ElectionState } from '../state/election-state.ts'
+import type { ElectionEntry } from '../state/election-state.ts'
 import { withEnding } from '../state/update.ts'
 import type { Applying } from '../transactions/kind.ts'
 
 /** If a new election completes a poll, returns all its electorates, marked. Otherwise returns none. */
-export function completedPoll(drafted: ElectionState, { state, find }: Applying): readonly ElectionState[] {
+export function completedPoll(drafted: ElectionEntry, { state, find }: Applying): readonly ElectionEntry[] {
   const { uuid } = drafted.record.draft
   const id = pollIdIn(uuid)
-  const found: ElectionState[] = []
+  const found: ElectionEntry[] = []
   while (id !== undefined && found.length < MAX_ELECTORATES) {
     const next = electorateUuid(id, found.length)
     const member = next === uuid ? drafted : find(next)

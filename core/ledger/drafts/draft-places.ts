@@ -1,6 +1,6 @@
 /**
  * Limits the number and size of the elections that each administrator may draft (protocol version 4 and
- * later). The limits exist because every node keeps every election in memory, and rewrites all live elections
+ * later). The limits exist because every node keeps every record in memory, and rewrites all live elections
  * after the network has stalled. An election's size is measured in *places* (used-places.ts). Each
  * administrator has three limits: on the places of its live elections, on the places that it drafts per day,
  * and on the places that it ever drafts.

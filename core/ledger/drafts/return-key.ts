@@ -13,8 +13,7 @@ import { provisionsOf } from '../record/course.ts'
 import { lacksReturnKey } from '../record/needs.ts'
 import { presentDraft, printerOf } from '../record/registrars.ts'
 import { certificateOf } from '../record/trustees.ts'
-import type { ElectionState } from '../state/election-state.ts'
-import { withRecord } from '../state/election-state.ts'
+import { type ElectionEntry, type ElectionState, withRecord } from '../state/election-state.ts'
 import { frozen } from '../state/life.ts'
 import type { Kind } from '../transactions/kind.ts'
 import { capped, inElection, polynomialsPoints } from '../transactions/kind.ts'
@@ -54,7 +53,7 @@ function checkReturnKey(
  * Verifies a key that has passed {@link checkReturnKey}. The verdict never changes, because the ceremony is
  * done.
  */
-function verifyReturnKey({ record, ceremony }: ElectionState, { key }: TransactionOf<'returnKey'>): Checked {
+function verifyReturnKey({ record, ceremony }: ElectionEntry, { key }: TransactionOf<'returnKey'>): Checked {
   const fault = faultOfReturnKey(key, contextOf(record.draft, ceremony))
   return fault === undefined ? ok(undefined) : refuse('key-invalid', `the key of the return codes: ${fault}`)
 }

@@ -15,7 +15,7 @@ import { agreementOf } from '../paper/paper-totals.ts'
 import type { Versioned } from '../protocol-version.ts'
 import { applies } from '../protocol-version.ts'
 import { allTrustees } from '../record/trustees.ts'
-import { type ElectionState, withRecord } from '../state/election-state.ts'
+import { type ElectionEntry, hasLists, withRecord } from '../state/election-state.ts'
 import { NO_RECENT_BALLOTS } from '../state/recent-ballots.ts'
 import type { ElectionDraft, Safeguards } from '../types.ts'
 
@@ -28,12 +28,14 @@ export function newSafeguards(draft: ElectionDraft, draftedAt: number): Safeguar
  * Gives an older election the safeguards if the block's version has them; otherwise returns the same object.
  * All steps start at 1, because the election's earlier transactions count as step 0.
  */
-export function upgraded(election: ElectionState, block: Versioned): ElectionState {
+export function upgraded<E extends ElectionEntry>(election: E, block: Versioned): E {
   const { record } = election
   if (record.safeguards !== undefined || !applies('safeguards', block)) return election
   const agreement = agreementOf(record)
   const safeguards = { ...beginningAt(record.draft, 0, 1), ...(agreement && { agreement }) }
-  return withRecord({ ...election, recent: NO_RECENT_BALLOTS }, { safeguards })
+  return withRecord(hasLists(election) ? { ...election, recent: NO_RECENT_BALLOTS } : election, {
+    safeguards,
+  })
 }
 
 function beginningAt(draft: ElectionDraft, draftedAt: number, step: number): Safeguards {

@@ -7,12 +7,12 @@ import { ok, refuse, toHex } from '../../base/index.ts'
 import { upgraded } from '../drafts/safeguards.ts'
 import { applies } from '../protocol-version.ts'
 import { seatOf } from '../record/registrars.ts'
-import type { ElectionState } from '../state/election-state.ts'
+import { asLive, type ElectionEntry } from '../state/election-state.ts'
 import { phaseAt } from '../state/life.ts'
 import type { State } from '../state/state.ts'
 import { finderIn, nextRules } from '../state/state.ts'
 import type { Checking, ElectionKind, Known } from '../transactions/kind.ts'
-import { checkNotRemoved, inElection } from '../transactions/kind.ts'
+import { checkNotRemoved, inElection, isRecordKind } from '../transactions/kind.ts'
 import { verifyAuthor } from '../transactions/sign.ts'
 import type { Checked, Transaction } from '../transactions/transaction.ts'
 import { hasAuthor, isInLongerForm } from '../transactions/transaction-ssz.ts'
@@ -59,11 +59,12 @@ function checkVersion(transaction: Transaction, at: Checking): Checked {
 }
 
 function checkOnElection(
-  { phases, usesRecordedPhase, isReplacedByRequest, explainPhase, check }: ElectionKind<Transaction>,
-  election: ElectionState,
+  kind: ElectionKind<Transaction>,
+  election: ElectionEntry,
   transaction: Transaction,
   at: Checking,
 ): Checked {
+  const { phases, usesRecordedPhase, isReplacedByRequest, explainPhase } = kind
   if ('registrar' in transaction && seatOf(election.record, transaction.registrar) < 0) {
     const key = toHex(transaction.registrar)
     return refuse('unknown-registrar', `the election has no registrar with the key ${key}`)
@@ -76,7 +77,10 @@ function checkOnElection(
       `this election takes a request in place of ${transaction.kind}; install a newer psephos`,
     )
   const phase = usesRecordedPhase ? election.record.phase : phaseAt(election, at.time)
-  if (phases.includes(phase)) return check(election, transaction, at)
+  if (phases.includes(phase))
+    return isRecordKind(kind)
+      ? kind.check(election, transaction, at)
+      : kind.check(asLive(election), transaction, at)
   const explained = explainPhase?.(phase, election, transaction, at)
   if (explained?.ok === false) return explained
   return refuse('wrong-phase', `the election is in phase ${phase}, this belongs to ${phases.join(' or ')}`)

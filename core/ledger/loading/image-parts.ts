@@ -103,33 +103,34 @@ export class ImageParts {
     } else if (kind === 'g' && key.length === 1) this.governance = value
     else if (kind === 'a' && key.length === 1) this.amendments = value
     else if (kind === 'v' && key.length === 5) this.convicted.set(index, value)
-    else if (kind === 'r' && key.length === 5) this.#election(index).record = value
+    else if (kind === 'r' && key.length === 5) this.election(index).record = value
     else if (kind === 'o' && key.length === 5 && value.length <= MAX_COMPANION_BYTES)
-      this.#election(index).companion = fromUtf8(value) ?? damaged('a companion is not UTF-8')
-    else if (kind === 'k' && key.length === 5) this.#election(index).ceremony = value
-    else if (kind === 'b' && key.length === 9) this.#election(index).board.put(view.getUint32(5), value)
+      this.election(index).companion = fromUtf8(value) ?? damaged('a companion is not UTF-8')
+    else if (kind === 'k' && key.length === 5) this.election(index).ceremony = value
+    else if (kind === 'b' && key.length === 9) this.election(index).board.put(view.getUint32(5), value)
     else if (
       kind === 's' &&
       key.length === 9 &&
       [STRIKERS_BYTES, WAITING_STRIKE_BYTES].includes(value.length)
     )
-      this.#election(index).strikes.set(view.getUint32(5), value)
-    else if (kind === 'n' && key.length === 9) this.#election(index).numbers.set(view.getUint32(5), value)
-    else if (kind === 't' && key.length === 9) this.#election(index).tickets.set(view.getUint32(5), value)
-    else if (kind === 'm' && key.length === 9) this.#election(index).mixed.set(view.getUint32(5), value)
+      this.election(index).strikes.set(view.getUint32(5), value)
+    else if (kind === 'n' && key.length === 9) this.election(index).numbers.set(view.getUint32(5), value)
+    else if (kind === 't' && key.length === 9) this.election(index).tickets.set(view.getUint32(5), value)
+    else if (kind === 'm' && key.length === 9) this.election(index).mixed.set(view.getUint32(5), value)
     else if (kind === 'p' && key.length === 13) {
-      const { parts } = this.#election(index)
+      const { parts } = this.election(index)
       const ofTrustee = parts.get(view.getUint32(5)) ?? new Map<number, Uint8Array>()
       parts.set(view.getUint32(5), ofTrustee.set(view.getUint32(9), value))
     } else if (kind === 'c' && key.length === 41) {
-      const { chunks } = this.#election(index)
+      const { chunks } = this.election(index)
       const registrar = toHex(key.subarray(5, 37))
       const ofRegistrar = chunks.get(registrar) ?? new Map<number, Uint8Array>()
       chunks.set(registrar, ofRegistrar.set(view.getUint32(37), value))
     } else damaged(`an unknown key ${toHex(key)}`)
   }
 
-  #election(index: number): ElectionParts {
+  /** Returns the parts of an election that have been read so far. */
+  election(index: number): ElectionParts {
     const known = this.elections.get(index)
     if (known !== undefined) return known
     const parts: ElectionParts = {

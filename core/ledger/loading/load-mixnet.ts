@@ -5,6 +5,7 @@
 
 import { equalBytes } from '../../base/index.ts'
 import { sha256 } from '../../crypto/index.ts'
+import type { PartialDecryption } from '../../election/index.ts'
 import { decodeLongDecryption, decodeShuffle, isNumbers, type Shuffle } from '../../election/internal.ts'
 import { ROLL_DEPTH } from '../limits.ts'
 import { nextDigest } from '../mixing/mixing.ts'
@@ -14,30 +15,36 @@ import { mixedQuestions } from '../record/needs.ts'
 import { NO_NUMBERS, withNumbersAt } from '../state/cast-numbers.ts'
 import type { ElectionState } from '../state/election-state.ts'
 import type { Roll } from '../state/roll.ts'
-import { listFrom } from '../trees/list-tree.ts'
 import { damaged, type ElectionParts, sound } from './image-parts.ts'
+import { hashedList, SLICE_VALUES, type Sliced } from './slices.ts'
 
 /**
  * Loads the voters' encrypted rankings and grades, and hashes them into a Merkle tree. The caller must
  * compare the tree's root with the root in the election's record.
  */
-export function loadNumbers(
+export function* loadNumbers(
   roll: Roll | undefined,
   { numbers }: ElectionParts,
-): Pick<ElectionState, 'numbers' | 'numbersHashes'> {
+): Sliced<Pick<ElectionState, 'numbers' | 'numbersHashes'>> {
   const voters = roll?.voters ?? 0
   for (const place of numbers.keys()) if (place >= voters) damaged('nobody on the roll has ranked anything')
   const sizes = new Set(Array.from(numbers.values(), ({ length }) => length))
   if (sizes.size > 1) damaged('the encrypted rankings differ in size')
-  const numbersHashes = listFrom(ROLL_DEPTH, voters, (place) => {
+  const numbersHashes = yield* hashedList(ROLL_DEPTH, voters, (place) => {
     const bytes = numbers.get(place)
     return bytes === undefined ? undefined : sha256(bytes)
   })
-  return { numbers: withNumbersAt(NO_NUMBERS, numbers), numbersHashes }
+  const all = [...numbers]
+  let table = NO_NUMBERS
+  for (let from = 0; from < all.length; from += SLICE_VALUES) {
+    table = withNumbersAt(table, all.slice(from, from + SLICE_VALUES))
+    yield
+  }
+  return { numbers: table, numbersHashes }
 }
 
 /** Adds the mixnet to a loaded election, if the mixing of its ballots has begun. */
-export function withMixnet(election: ElectionState, { mixed, parts }: ElectionParts): ElectionState {
+export function* withMixnet(election: ElectionState, { mixed, parts }: ElectionParts): Sliced<ElectionState> {
   const { record, tally } = election
   const { mixing, draft, decryptions, voted } = record
   const isMixed = mixing !== undefined && hasFinalTally(record) && record.review === undefined
@@ -53,19 +60,22 @@ export function withMixnet(election: ElectionState, { mixed, parts }: ElectionPa
       ? bytes
       : damaged(`shuffle or decryption ${number} is missing or changed`)
   }
-  const shuffles = mixing.shuffles.map(
-    ({ hash }, i): Shuffle => sound('a shuffle', decodeShuffle(read(i, hash), rows, voted)),
-  )
+  const shuffles: Shuffle[] = []
+  for (const [i, { hash }] of mixing.shuffles.entries()) {
+    shuffles.push(sound('a shuffle', decodeShuffle(read(i, hash), rows, voted)))
+    yield
+  }
+  const decrypted: PartialDecryption[] = []
+  for (const [i, { decryption }] of decryptions.entries()) {
+    decrypted.push(
+      sound('a decryption', decodeLongDecryption(read(shuffles.length + i, decryption), lengths)),
+    )
+    yield
+  }
+  const pending = loadParts(mixing.publications, parts)
   return {
     ...election,
-    mixnet: {
-      rows: castRows(election),
-      shuffles,
-      parts: loadParts(mixing.publications, parts),
-      decryptions: decryptions.map(({ decryption }, i) =>
-        sound('a decryption', decodeLongDecryption(read(shuffles.length + i, decryption), lengths)),
-      ),
-    },
+    mixnet: { rows: castRows(election), shuffles, parts: pending, decryptions: decrypted },
   }
 }
 

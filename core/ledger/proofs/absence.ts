@@ -8,7 +8,15 @@ import { equalBytes, refuse } from '../../base/index.ts'
 import { compareCredentials, type RollEntry } from '../../election/index.ts'
 import { boardPosition } from '../state/election-state.ts'
 import { isOnRoll, placeFor, rollBranch, rollEntry } from '../state/roll.ts'
-import { findElection, STATE_DEPTH, type State, UUIDS_FIELD, uuidKey, uuidsBranch } from '../state/state.ts'
+import {
+  findElection,
+  findEntry,
+  STATE_DEPTH,
+  type State,
+  UUIDS_FIELD,
+  uuidKey,
+  uuidsBranch,
+} from '../state/state.ts'
 import { type AbsenceProof, isAbsent, proveAbsence, rootOfAbsence } from '../trees/id-trie.ts'
 import { isUnder, ROOT_BYTES, type Verified, verdict } from '../trees/merkle.ts'
 import type { ElectionRecord } from '../types.ts'
@@ -37,7 +45,7 @@ export interface NotOnRollProof {
 }
 
 export function proveNoElection(state: State, uuid: string): NoElectionProof | undefined {
-  if (findElection(state, uuid) !== undefined) return undefined
+  if (findEntry(state, uuid) !== undefined) return undefined
   const { places } = state.inside
   return { ...proveAbsence(places, uuidKey(uuid)), branch: uuidsBranch(state) }
 }

@@ -13,7 +13,7 @@ import { MAX_DRAFT_BYTES, MAX_RECORD_BYTES } from '../limits.ts'
 import { type AnnexedRecord, annexed } from '../record/annex.ts'
 import { withReason } from '../record/ending-ssz.ts'
 import { DRAFT_FIELDS, fieldCount, RECORD_FIELDS } from '../record/record.ts'
-import { findElection, isRecordIn, RECORD_BRANCH_LENGTH, recordBranch, type State } from '../state/state.ts'
+import { findEntry, isRecordIn, RECORD_BRANCH_LENGTH, recordBranch, type State } from '../state/state.ts'
 import { isBranch, isZero, ROOT_BYTES, type Verified } from '../trees/merkle.ts'
 import type { ElectionDraft, ElectionRecord } from '../types.ts'
 
@@ -98,7 +98,7 @@ export function proveOutline(
   uuid: string,
   fields: readonly OutlineField[],
 ): OutlineProof | undefined {
-  const election = findElection(state, uuid)
+  const election = findEntry(state, uuid)
   if (election === undefined) return undefined
   const { index } = election
   const record = annexedOf(election.record)

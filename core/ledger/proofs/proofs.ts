@@ -31,6 +31,7 @@ import {
   CONVICTIONS_FIELD,
   convictionsBranch,
   findElection,
+  findEntry,
   GOVERNANCE_NODE,
   governanceBranch,
   isRecordIn,
@@ -52,7 +53,7 @@ import type {
 } from '../types.ts'
 
 export function proveRecord(state: State, uuid: string): RecordProof | undefined {
-  const election = findElection(state, uuid)
+  const election = findEntry(state, uuid)
   if (election === undefined) return undefined
   const { index, record } = election
   return { record: encodeRecord(record), index, branch: recordBranch(state, index) }
@@ -148,7 +149,7 @@ export function verifyGovernance(
 }
 
 export function proveCeremony(state: State, uuid: string): Uint8Array | undefined {
-  const election = findElection(state, uuid)
+  const election = findEntry(state, uuid)
   return election === undefined ? undefined : encodeCeremony(election.ceremony)
 }
 

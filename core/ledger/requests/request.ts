@@ -30,9 +30,9 @@ import { supportersOf } from '../record/course.ts'
 import { awaitsItsPoll, countedWith, INCOMPLETE_POLL } from '../record/group.ts'
 import { administratorOf, everSeatOf, seatOf, successionsOf } from '../record/registrars.ts'
 import { isStrike, isWholeAct, needsReason, requestId } from '../record/requests-ssz.ts'
-import { statusOf } from '../record/status.ts'
+import { hasEnded, statusOf } from '../record/status.ts'
 import { withoutSignature } from '../roll/roll-signature.ts'
-import { countingBallots, type ElectionState, type Find, recordsIn } from '../state/election-state.ts'
+import { asLive, countingBallots, type ElectionEntry, type Find, recordsIn } from '../state/election-state.ts'
 import { declared } from '../state/life.ts'
 import { vacantSeats } from '../state/offices.ts'
 import type { State } from '../state/state.ts'
@@ -88,8 +88,9 @@ function pointsOf(act: Act): number {
 
 function withdrawnBallots(find: Find, { request }: Signature): readonly Uint8Array[] {
   return request.parts.flatMap(({ uuid, act }) => {
-    const election = find(uuid)
-    if (election === undefined) return []
+    const entry = find(uuid)
+    if (entry === undefined || hasEnded(entry.record)) return []
+    const election = asLive(entry)
     if (act.kind === 'strike') return struckBallots(election, { credentials: act.voters })
     if (act.kind === 'unstrike') return act.voters.flatMap((one) => withdrawnBallot(election, one) ?? [])
     return 'credential' in act ? countingBallots(election, [act.credential]) : []
@@ -98,7 +99,7 @@ function withdrawnBallots(find: Find, { request }: Signature): readonly Uint8Arr
 
 /** One named election, with its act and the signer's seat in it, which is -1 if the signer has none. */
 interface Part<A extends Act = Act> {
-  readonly election: ElectionState
+  readonly election: ElectionEntry
   readonly act: A
   readonly seat: number
   /** The seats without which a registrar's succession is made. */
@@ -145,7 +146,7 @@ function checkRequest(state: State, signature: Signature, at: Checking): Checked
   if (signature.isRetraction && isWholeAct(act)) return checkRetraction(parts, requestId(request))
   const possible = checkPossible(parts, request, at)
   if (!possible.ok) return possible
-  if (isStrike(act)) return checkStrikes(election, act, signature, at)
+  if (isStrike(act)) return checkStrikes(asLive(election), act, signature, at)
   return act.kind === 'roll'
     ? checkRollRetraction(parts[0]!, act, signature)
     : checkSignature(parts, signature)
@@ -182,8 +183,8 @@ function checkPossible(parts: readonly Part[], request: Request, at: Checking): 
     const fault =
       (applies('completePolls', record) && awaitsItsPoll(record) ? INCOMPLETE_POLL : undefined) ??
       faultOfAct(record, act, at.time) ??
-      (isVoterChange(act) ? faultOfCredentials(election, act) : undefined) ??
-      (act.kind === 'unstrike' ? faultOfUnstruck(election, act) : undefined) ??
+      (isVoterChange(act) ? faultOfCredentials(asLive(election), act) : undefined) ??
+      (act.kind === 'unstrike' ? faultOfUnstruck(asLive(election), act) : undefined) ??
       (act.kind === 'succeed' ? faultOfSuccessor(at.state, record, act) : undefined)
     if (fault !== undefined)
       return refuse(
@@ -269,7 +270,7 @@ function faultOfRoom(record: ElectionRecord, act: Act, asker: Uint8Array): strin
 function applyRequest(state: State, signature: Signature, block: Applying, { hash }: Decoded): State {
   const parts = partsOf(signature, block)
   const { election, act, seat } = parts[0]!
-  if (isStrike(act)) block.touch(applyStrikes(election, act, signature, hash, block))
+  if (isStrike(act)) block.touch(applyStrikes(asLive(election), act, signature, hash, block))
   else if (act.kind === 'roll') block.touch(withAct(withoutSignature(election, signature.registrar), seat))
   else for (const one of withSignature(parts as readonly Part<WholeAct>[], signature, block)) block.touch(one)
   if (act.kind === 'cancel' && !signature.isRetraction) dropReleasesBeside(election.record, block)
@@ -285,7 +286,7 @@ function dropReleasesBeside({ draft }: ElectionRecord, { find, touch }: Applying
 }
 
 /** Counts a signature or retraction of this seat, so that a list of an election's acts can be checked. */
-function withAct(election: ElectionState, seat: number): ElectionState {
+function withAct(election: ElectionEntry, seat: number): ElectionEntry {
   return seat < 0
     ? election
     : withChanges(election, ({ acts }) => ({ acts: acts.with(seat, acts[seat]! + 1) }))
@@ -296,7 +297,7 @@ function withSignature(
   parts: readonly Part<WholeAct>[],
   signature: Signature,
   block: Applying,
-): readonly ElectionState[] {
+): readonly ElectionEntry[] {
   const noted = parts.map((part) => ({
     election: withAct(part.election, part.seat),
     entry: entryAfter(part, signature),
@@ -346,13 +347,13 @@ function entryAfter(
   return seat < 0 ? before : { ...before, signers: [...before.signers, seat] }
 }
 
-function withEffect(election: ElectionState, made: WaitingRequest, block: Applying): ElectionState {
+function withEffect(election: ElectionEntry, made: WaitingRequest, block: Applying): ElectionEntry {
   const { act, reason, expiresAt } = made
   const agreed = { time: block.time, signers: supportersOf(made) }
   if (isPlanChange(act)) return withMade(election, { change: act, reason, expiresAt }, agreed.signers, block)
   switch (act.kind) {
     case 'unstrike':
-      return withUnstruck(election, act, { id: made.id, ...agreed }, block)
+      return withUnstruck(asLive(election), act, { id: made.id, ...agreed }, block)
     case 'totals':
       return withAgreedTotals(election, act.totals, agreed)
     case 'release':

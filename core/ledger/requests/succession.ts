@@ -18,7 +18,7 @@ import { administratorOf, presentDraft, seatOf } from '../record/registrars.ts'
 import { allTrustees } from '../record/trustees.ts'
 import { withoutSignature } from '../roll/roll-signature.ts'
 import { type Amended, holdersOf } from '../state/amendments.ts'
-import type { ElectionState } from '../state/election-state.ts'
+import type { ElectionEntry } from '../state/election-state.ts'
 import { decidedOffices, hasLeft, replacementOf } from '../state/offices.ts'
 import { removeChunks, withRequests } from '../state/update.ts'
 import type { Applying } from '../transactions/kind.ts'
@@ -66,11 +66,11 @@ export function isStandIn(
 }
 
 export function withSuccessor(
-  election: ElectionState,
+  election: ElectionEntry,
   act: SuccessionAct,
   agreed: Agreed,
   { state, log }: Applying,
-): ElectionState {
+): ElectionEntry {
   const { office, leaving, joining } = act
   const succession = { office, leaving, joining, name: successorIn(state, act)!.name, ...agreed }
   const vacated = office === 'registrar' ? withoutRegistrar(election, leaving, log) : election
@@ -78,7 +78,7 @@ export function withSuccessor(
 }
 
 /** Drops all that a registrar has begun, so that none of it counts for the successor. */
-function withoutRegistrar(before: ElectionState, registrar: Uint8Array, log: Applying['log']): ElectionState {
+function withoutRegistrar(before: ElectionEntry, registrar: Uint8Array, log: Applying['log']): ElectionEntry {
   const election = withoutSeat(withoutSignature(before, registrar), seatOf(before.record, registrar))
   const own = election.rolls.find((roll) => equalBytes(roll.registrar, registrar))
   if (own !== undefined) removeChunks(election, own, log)

@@ -4,7 +4,7 @@ import { strikesAt } from '../paper/waiting-strikes.ts'
 import { supportersOf } from '../record/course.ts'
 import { seatOf } from '../record/registrars.ts'
 import { isSameAct, requestId } from '../record/requests-ssz.ts'
-import type { ElectionState } from '../state/election-state.ts'
+import type { ElectionEntry } from '../state/election-state.ts'
 import { requestsOf, withRequests } from '../state/update.ts'
 import type { ElectionRecord, Request, RequestPart, Requests, WaitingRequest } from '../types.ts'
 import { faultOfAct } from './acts.ts'
@@ -121,14 +121,14 @@ export function retractedBy(waiting: WaitingRequest, seat: number): WaitingReque
  * Voids the signatures of seats whose keys are removed. The requests stay even without signatures, because
  * other registrars may be about to sign them.
  */
-export function withVoidSeats(election: ElectionState, seats: readonly number[]): ElectionState {
+export function withVoidSeats<E extends ElectionEntry>(election: E, seats: readonly number[]): E {
   return withRequests(election, ({ waiting }) => ({
     waiting: waiting.map((one) => seats.reduce(retractedBy, one)),
   }))
 }
 
 /** Takes a seat out of all waiting requests, so that its successor can sign them. */
-export function withoutSeat(election: ElectionState, seat: number): ElectionState {
+export function withoutSeat<E extends ElectionEntry>(election: E, seat: number): E {
   const without = (seats: readonly number[]): readonly number[] => seats.filter((one) => one !== seat)
   return withRequests(election, ({ waiting }) => ({
     waiting: waiting.map((one) => ({
@@ -143,10 +143,10 @@ export function withoutSeat(election: ElectionState, seat: number): ElectionStat
  * Changes the waiting requests. One for this election alone is given up when it loses its last signature, so
  * that a record holds at most one set of paper totals for each registrar.
  */
-export function withWaiting(
-  election: ElectionState,
+export function withWaiting<E extends ElectionEntry>(
+  election: E,
   update: (before: Requests['waiting']) => Requests['waiting'],
-): ElectionState {
+): E {
   return withRequests(election, (before) => {
     const all = update(before.waiting)
     const dropped = all.filter((one) => one.elections === 1 && supportersOf(one).length === 0)
@@ -156,7 +156,7 @@ export function withWaiting(
 }
 
 /** Drops the requests that have expired, and lets strikes lapse. Returns the same object if nothing changes. */
-export function withoutExpired(election: ElectionState, time: number): ElectionState {
+export function withoutExpired<E extends ElectionEntry>(election: E, time: number): E {
   if (election.record.requests === undefined) return election
   const before = requestsOf(election.record)
   const waiting = before.waiting.filter(({ expiresAt }) => time < expiresAt)

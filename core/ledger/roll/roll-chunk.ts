@@ -7,7 +7,7 @@ import { applies } from '../protocol-version.ts'
 import { awaitsItsPoll, INCOMPLETE_POLL } from '../record/group.ts'
 import { isNamedMaker } from '../record/maker.ts'
 import { mixedQuestions } from '../record/needs.ts'
-import type { ElectionState } from '../state/election-state.ts'
+import type { ElectionEntry, ElectionState } from '../state/election-state.ts'
 import { chunkKey } from '../state/image.ts'
 import { checkChunk, checkNextChunk, newPendingRoll, withChunk } from '../state/pending-roll.ts'
 import { flatEntries } from '../state/roll.ts'
@@ -35,7 +35,7 @@ export const ROLL_CHUNK: Kind<'rollChunk'> = {
 
 const NEUTRAL = encodePoint(IDENTITY)
 
-function checkNoRoll({ roll }: ElectionState): Checked {
+function checkNoRoll({ record: { roll } }: ElectionEntry): Checked {
   return roll === undefined
     ? ok(undefined)
     : refuse('roll-exists', 'the roll is accepted and cannot change any more')

@@ -7,8 +7,7 @@ import { ROLL_DEPTH } from '../limits.ts'
 import { applies } from '../protocol-version.ts'
 import { isNamedMaker } from '../record/maker.ts'
 import { missingPieces } from '../record/needs.ts'
-import type { ElectionState } from '../state/election-state.ts'
-import { withRecord } from '../state/election-state.ts'
+import { type ElectionEntry, type ElectionState, withRecord } from '../state/election-state.ts'
 import { frozen } from '../state/life.ts'
 import { isRemoved } from '../state/offices.ts'
 import { removeChunks } from '../state/update.ts'
@@ -33,7 +32,7 @@ export const ROLL_SIGNATURE: Kind<'rollSignature'> = {
   },
 }
 
-function checkNoRoll({ roll }: ElectionState): Checked {
+function checkNoRoll({ record: { roll } }: ElectionEntry): Checked {
   return roll === undefined ? ok(undefined) : refuse('roll-exists', 'the roll is accepted already')
 }
 
@@ -112,7 +111,7 @@ function applyRollSignature(
  *
  * If the registrar is the named maker, all other signatures lapse with its own [M3].
  */
-export function withoutSignature(election: ElectionState, registrar: Uint8Array): ElectionState {
+export function withoutSignature<E extends ElectionEntry>(election: E, registrar: Uint8Array): E {
   if (!applies('strictRolls', election.record)) return election
   const isMaker = isNamedMaker(election.record, registrar)
   const rolls = election.rolls.map((roll) => ({

@@ -82,6 +82,28 @@ export const mixedKey = (election: number, number: number): Uint8Array => keyOf(
 export const ticketKey = (election: number, number: number): Uint8Array => keyOf('t', election, number)
 export const convictionKey = (place: number): Uint8Array => keyOf('v', place)
 
+/** The keys from `from` up to, but not including, `to`. Without `to`, the range has no end. */
+export interface KeyRange {
+  readonly from: Uint8Array
+  readonly to?: Uint8Array | undefined
+}
+
+/** The kinds of key that hold an election's lists, ascending. */
+const LIST_KINDS = ['b', 'c', 'm', 'n', 'p', 's', 't']
+
+export const headRange = (): KeyRange => ({ from: headKey(), to: keyOf('i') })
+
+export function listRanges(election: number): readonly KeyRange[] {
+  return LIST_KINDS.map((kind) => ({ from: keyOf(kind, election), to: keyOf(kind, election + 1) }))
+}
+
+/** Returns the ranges of all keys that are not in the {@link listRanges} of this many elections. */
+export function rangesBesideLists(elections: number): readonly KeyRange[] {
+  const starts = [new Uint8Array(0), ...LIST_KINDS.map((kind) => keyOf(kind, elections))]
+  const ends = LIST_KINDS.map((kind) => keyOf(kind, 0))
+  return starts.map((from, i) => ({ from, to: ends[i] }))
+}
+
 export const BOARD_ENTRY_BYTES: number = 32 + 4
 
 export function boardEntries(ids: readonly Uint8Array[], places: readonly number[]): Uint8Array {

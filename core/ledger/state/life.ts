@@ -16,8 +16,7 @@ import { type ElectionStatus, statusOf } from '../record/status.ts'
 import { structureFault, trusteesOf } from '../record/trustees.ts'
 import { listRoot } from '../trees/list-tree.ts'
 import type { Declaration, ElectionRecord, Mixing, Phase } from '../types.ts'
-import type { ElectionState } from './election-state.ts'
-import { setupHead, withRecord } from './election-state.ts'
+import { type ElectionEntry, type ElectionState, setupHead, withRecord } from './election-state.ts'
 import { NO_RECENT_BALLOTS } from './recent-ballots.ts'
 import { withCourse, withEnding, withReconciliation, withSpent } from './update.ts'
 
@@ -72,20 +71,20 @@ const PHASES: Readonly<Record<ElectionStatus, Phase>> = {
 }
 
 /** Makes a move. `update` sets the fields that tell the new status from others of its phase. */
-function moved(
-  election: ElectionState,
+function moved<E extends ElectionEntry>(
+  election: E,
   move: Move,
-  update: (election: ElectionState) => ElectionState = (same) => same,
-): ElectionState {
+  update: (election: E) => E = (same) => same,
+): E {
   const { from, to } = LIFE[move]
   assert(from.includes(statusOf(election.record)), 'an election makes only the moves of its life')
   const updated = update(election.record.course?.heldUntil === undefined ? election : withoutWait(election))
   const record = changed(updated.record, { phase: PHASES[to] })
   assert(statusOf(record) === to, 'a move leads to its status')
-  return changed(updated, { record })
+  return changed(updated, { record } as Partial<E>)
 }
 
-function withoutWait(election: ElectionState): ElectionState {
+function withoutWait<E extends ElectionEntry>(election: E): E {
   return withEnding(withCourse(election, { heldUntil: undefined }), { awaits: undefined, calmAt: undefined })
 }
 
@@ -223,17 +222,17 @@ export function tallied(election: ElectionState, result: Counts, file: Uint8Arra
 }
 
 /** Makes the result final. */
-export function declared(
-  election: ElectionState,
+export function declared<E extends ElectionEntry>(
+  election: E,
   declaration: Declaration,
   isAccepted?: true,
-): ElectionState {
+): E {
   const noted = isAccepted ? withReconciliation(election, () => ({ isAccepted })) : election
   return moved(noted, 'declare', (one) => withEnding(one, { declaration }))
 }
 
 /** Ends the election at the wish of its officers, who state the reason. */
-export function cancelled(election: ElectionState, reason: string, time: number): ElectionState {
+export function cancelled<E extends ElectionEntry>(election: E, reason: string, time: number): E {
   const move = election.record.phase === 'tallied' ? 'void' : 'cancel'
   return moved(withCause(election, causeOf('cancelled', { reason })), move, (one) =>
     withCourse(one, { reopenUntil: undefined, cancelledAt: time }),
@@ -241,7 +240,7 @@ export function cancelled(election: ElectionState, reason: string, time: number)
 }
 
 /** Ends an election that cannot go on. If it has an ending and has opened, it is its count that fails. */
-export function failed(election: ElectionState, cause: Cause): ElectionState {
+export function failed<E extends ElectionEntry>(election: E, cause: Cause): E {
   const { phase, ending } = election.record
   const ended = withCause(election, cause)
   if (ending === undefined || (phase !== 'open' && phase !== 'sorting' && phase !== 'decrypting'))
@@ -249,7 +248,7 @@ export function failed(election: ElectionState, cause: Cause): ElectionState {
   return moved(ended, 'fail', (one) => withEnding(one, { failedIn: phase }))
 }
 
-function withCause(election: ElectionState, cause: Cause): ElectionState {
+function withCause<E extends ElectionEntry>(election: E, cause: Cause): E {
   return election.record.ending === undefined
     ? withRecord(election, { reason: cutReason(wordsOf(cause)) })
     : withEnding(election, { cause: cutCause(cause) })

@@ -32,6 +32,7 @@ import {
 } from '../limits.ts'
 import type { Versioned, VersionRules } from '../protocol-version.ts'
 import { type Release, rulesOf } from '../protocol-version.ts'
+import { electionOf } from '../record/belenios-election.ts'
 import { recordRoot } from '../record/record.ts'
 import { hasEnded } from '../record/status.ts'
 import { type UsedPlaces, withPlacesOf } from '../record/used-places.ts'
@@ -41,8 +42,15 @@ import { hashPair, isUnder } from '../trees/merkle.ts'
 import { elementAt, elementsOf, emptyVector, type Vector, withElement } from '../trees/vector.ts'
 import type { Ceremony, ElectionRecord, Genesis } from '../types.ts'
 import { type Amendment, amendmentsRoot, genesisAt } from './amendments.ts'
-import type { Find } from './election-state.ts'
-import { boardPosition, countingBallot, type ElectionState } from './election-state.ts'
+import {
+  asLoaded,
+  boardPosition,
+  countingBallot,
+  type ElectionEntry,
+  type ElectionState,
+  type Find,
+  hasLists,
+} from './election-state.ts'
 import { type Conviction, convictionsRoot } from './evidence-ssz.ts'
 import { type Governance, governanceFrom, governanceRoot, versionAt } from './governance-ssz.ts'
 import { placeOf, voterOf } from './roll.ts'
@@ -62,7 +70,7 @@ export interface State {
 }
 
 export interface Inside {
-  readonly elections: Vector<ElectionState>
+  readonly elections: Vector<ElectionEntry>
   /** The index of each election in `elections`, by the SHA-256 of its uuid. */
   readonly places: IdTrie
   readonly records: ListTree
@@ -233,7 +241,7 @@ export function uuidKey(uuid: string): Uint8Array {
  */
 let lastFound = 0
 
-export function findElection(state: State, uuid: string): ElectionState | undefined {
+export function findEntry(state: State, uuid: string): ElectionEntry | undefined {
   const { elections, places } = state.inside
   const likely = lastFound < elections.length ? elementAt(elections, lastFound) : undefined
   if (likely?.record.draft.uuid === uuid) return likely
@@ -243,15 +251,21 @@ export function findElection(state: State, uuid: string): ElectionState | undefi
   return elementAt(elections, at)
 }
 
+/** Finds an election with its lists. If it is evicted, the caller must have put them back (eviction.ts). */
+export function findElection(state: State, uuid: string): ElectionState | undefined {
+  const entry = findEntry(state, uuid)
+  return entry && asLoaded(entry)
+}
+
 /** Returns a function that finds the elections of this state. */
 export function finderIn(state: State): Find {
-  return (uuid) => findElection(state, uuid)
+  return (uuid) => findEntry(state, uuid)
 }
 
 /**
  * Stores the new version of an election, or appends a new election. Pass the election through `sealed` first.
  */
-export function withElection(state: State, election: ElectionState): State {
+export function withElection(state: State, election: ElectionEntry | ElectionState): State {
   const { elections, places, records, live, usedPlaces } = state.inside
   const { index, record } = election
   const isNew = index === elections.length
@@ -284,26 +298,28 @@ export function elections(state: State): readonly ElectionRecord[] {
 }
 
 export function electionRecord(state: State, uuid: string): ElectionRecord | undefined {
-  return findElection(state, uuid)?.record
+  return findEntry(state, uuid)?.record
 }
 
 /** Returns the Belenios election with this uuid, or undefined before the phase `frozen`. */
 export function beleniosElection(state: State, uuid: string): AnyElection | undefined {
-  return findElection(state, uuid)?.election
+  const entry = findEntry(state, uuid)
+  return entry && (hasLists(entry) ? entry.election : electionOf(entry.record))
 }
 
 export function electionCeremony(state: State, uuid: string): Ceremony | undefined {
-  return findElection(state, uuid)?.ceremony
+  return findEntry(state, uuid)?.ceremony
 }
 
 /**
  * Returns a number that identifies a ballot's voter across all elections; undefined if the credential is not
- * on the roll.
+ * on the roll, or the election is evicted.
  */
 export function voterNumber(state: State, ballot: AnyBallot): number | undefined {
-  const election = findElection(state, ballot.uuid)
-  const place = election?.roll && voterOf(election.roll, ballot)
-  return election === undefined || place === undefined ? undefined : election.index * MAX_VOTERS + place
+  const election = findEntry(state, ballot.uuid)
+  if (election === undefined || !hasLists(election)) return undefined
+  const place = election.roll && voterOf(election.roll, ballot)
+  return place === undefined ? undefined : election.index * MAX_VOTERS + place
 }
 
 /** Returns the id of a credential's ballot; undefined if it has none, or is struck off or revoked. */

@@ -14,7 +14,7 @@ import type {
   Safeguards,
   WholeAct,
 } from '../types.ts'
-import { type ElectionState, withRecord } from './election-state.ts'
+import { type ElectionEntry, type ElectionState, withRecord } from './election-state.ts'
 import type { ChangeLog } from './image.ts'
 import { chunkKey } from './image.ts'
 import type { PendingRoll } from './pending-roll.ts'
@@ -34,27 +34,27 @@ export function changesOf({ draft, changes }: ElectionRecord): Changes {
   )
 }
 
-export function withChanges(
-  election: ElectionState,
+export function withChanges<E extends ElectionEntry>(
+  election: E,
   update: (before: Changes) => Partial<Changes>,
-): ElectionState {
+): E {
   const before = changesOf(election.record)
   return withRecord(election, { changes: { ...before, ...update(before) } })
 }
 
 /** Sets fields of the election's course. The value undefined removes a field. */
-export function withCourse(
-  election: ElectionState,
+export function withCourse<E extends ElectionEntry>(
+  election: E,
   fields: { readonly [K in keyof Course]?: Course[K] | undefined },
-): ElectionState {
+): E {
   return withRecord(election, { course: present({ ...election.record.course, ...fields }) })
 }
 
 /** Sets fields of the election's ending, if it has one. The value undefined removes a field. */
-export function withEnding(
-  election: ElectionState,
+export function withEnding<E extends ElectionEntry>(
+  election: E,
   fields: { readonly [K in keyof Ending]?: Ending[K] | undefined },
-): ElectionState {
+): E {
   const { record } = election
   if (record.ending === undefined) return election
   const ending = present({ ...record.ending, ...fields }) as Ending
@@ -62,10 +62,10 @@ export function withEnding(
 }
 
 /** Changes an election's reconciliation. Returns the same object if the election has none. */
-export function withReconciliation(
-  election: ElectionState,
+export function withReconciliation<E extends ElectionEntry>(
+  election: E,
   update: (before: Reconciliation) => Partial<Reconciliation>,
-): ElectionState {
+): E {
   const before = election.record.reconciliation
   return before ? withRecord(election, { reconciliation: { ...before, ...update(before) } }) : election
 }
@@ -76,7 +76,7 @@ export function withStruckWeight(election: ElectionState, weight: bigint): Elect
 }
 
 /** Notes an act that bears on which ballots count or how. An earlier release no longer holds. */
-export function revised(election: ElectionState): ElectionState {
+export function revised<E extends ElectionEntry>(election: E): E {
   // A voided result keeps the release that began its count.
   if (isVoided(election.record)) return election
   return withEnding(election, { revision: (election.record.ending?.revision ?? 0) + 1, release: undefined })
@@ -94,10 +94,10 @@ export function requestsOf({ draft, requests }: ElectionRecord): Requests {
   )
 }
 
-export function withRequests(
-  election: ElectionState,
+export function withRequests<E extends ElectionEntry>(
+  election: E,
   update: (before: Requests) => Partial<Requests>,
-): ElectionState {
+): E {
   const before = requestsOf(election.record)
   return withRecord(election, { requests: { ...before, ...update(before) } })
 }
@@ -135,10 +135,10 @@ export function withoutRequests(
 }
 
 /** Changes an election's safeguards. Returns the same object if the election has none. */
-export function withSafeguards(
-  election: ElectionState,
+export function withSafeguards<E extends ElectionEntry>(
+  election: E,
   change: (before: Safeguards) => Partial<Safeguards>,
-): ElectionState {
+): E {
   const before = election.record.safeguards
   return before === undefined
     ? election
@@ -161,12 +161,12 @@ export function withFactorProof(
 }
 
 /** Removes the stored chunks of a roll that will never be accepted. */
-export function removeChunks(election: ElectionState, roll: PendingRoll, log: ChangeLog): void {
+export function removeChunks(election: ElectionEntry, roll: PendingRoll, log: ChangeLog): void {
   for (const index of roll.chunks.keys()) log.remove(chunkKey(election.index, roll.registrar, index))
 }
 
 /** Drops all rolls that are not accepted. */
-export function withoutRolls(election: ElectionState, log: ChangeLog): ElectionState {
+export function withoutRolls<E extends ElectionEntry>(election: E, log: ChangeLog): E {
   for (const roll of election.rolls) removeChunks(election, roll, log)
   return { ...election, rolls: [] }
 }

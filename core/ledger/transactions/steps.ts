@@ -27,7 +27,7 @@ import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { applies } from '../protocol-version.ts'
 import { seatOf } from '../record/registrars.ts'
 import { trusteePlace } from '../record/trustees.ts'
-import type { ElectionState } from '../state/election-state.ts'
+import type { ElectionEntry, ElectionState } from '../state/election-state.ts'
 import { withSafeguards } from '../state/update.ts'
 import type { ElectionRecord, RollProgress } from '../types.ts'
 import type { Checked, TransactionOf } from './transaction.ts'
@@ -95,7 +95,7 @@ export function afterRollBegun(
 }
 
 /** Advances a registrar's signature step, so that its earlier signatures are refused from now on [S3]. */
-export function afterSignatureStep(election: ElectionState, registrar: Uint8Array): ElectionState {
+export function afterSignatureStep<E extends ElectionEntry>(election: E, registrar: Uint8Array): E {
   const number = seatOf(election.record, registrar)
   return withSafeguards(election, ({ signatureSteps }) => ({
     signatureSteps: movedOn(signatureSteps, number),

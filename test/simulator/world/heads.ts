@@ -9,13 +9,13 @@ export type Head = (Happening & { readonly type: 'ended' })['heads'][number]
 const NONE = new Uint8Array(32)
 
 /** Undefined where the node does not run. */
-export function headOf(
+export async function headOf(
   { seat, node }: Machine,
   uuid: string,
   credentials: readonly Uint8Array[],
-): Head | undefined {
+): Promise<Head | undefined> {
   if (node === undefined) return undefined
-  const state = node.chain.state()
+  const state = (await node.chain.snapshot(uuid)).state()
   const record = electionRecord(state, uuid)
   const counting = credentials.flatMap((credential) => {
     const id = proveCounting(state, uuid, credential)?.ballotId

@@ -38,6 +38,7 @@ export interface ReplayedBlock {
   readonly transactions: readonly ledger.Transaction[]
   readonly before: ledger.State
   readonly after: ledger.State
+  readonly changes: readonly ledger.Change[]
   readonly facts: Facts
 }
 
@@ -54,7 +55,7 @@ export function loadChains(name: string): readonly RecordedChain[] {
 export function saveChains(name: string, chains: readonly RecordedChain[]): void {
   const complete = chains.map((chain) => ({
     ...chain,
-    blocks: [...replay(chain)].map(({ recorded, facts }) => ({ ...recorded, facts })),
+    blocks: [...replay(chain, true)].map(({ recorded, facts }) => ({ ...recorded, facts })),
   }))
   writeFileSync(fileOf(name), gzipSync(JSON.stringify(complete, undefined, 1), { level: 9 }), { flag: 'wx' })
 }
@@ -70,9 +71,9 @@ function firstState({ genesis, maxBlockMixed }: RecordedChain): ledger.State {
 
 /**
  * Executes each block. Before and after the block, it also offers the pool the chain's newest
- * transaction of each kind.
+ * transaction of each kind. Like a node, it evicts the ended elections after each block, unless it `keepsLists`.
  */
-export function* replay(chain: RecordedChain): Generator<ReplayedBlock> {
+export function* replay(chain: RecordedChain, keepsLists = false): Generator<ReplayedBlock> {
   const first = firstState(chain)
   const heads = new Map([
     [toHex(first.head.id), { state: first, newest: new Map<string, ledger.Transaction>() }],
@@ -89,7 +90,8 @@ export function* replay(chain: RecordedChain): Generator<ReplayedBlock> {
     const transactions = block.transactions.map(decoded)
     const executed = ledger.executeBlock(before, block, inputs)
     // A refused block is built again, so that the other facts show why its root differs.
-    const { state: after, changes } = executed.ok ? executed.value : build(transactions).execution
+    const { state, changes } = executed.ok ? executed.value : build(transactions).execution
+    const after = keepsLists ? state : ledger.evictEnded(before, state).state
     const facts: Record<string, string> = {}
     if (!executed.ok) facts['refusal of the block'] = `${executed.error.code}: ${executed.error.detail}`
     for (const { draft, phase, reason, ending } of movedElections(before, after)) {
@@ -112,7 +114,7 @@ export function* replay(chain: RecordedChain): Generator<ReplayedBlock> {
       facts[`answer to offer ${i} (${one.kind})`] =
         build([one], () => false).rejected[0]?.rejection.code ?? 'accepted'
     heads.set(toHex(after.head.id), { state: after, newest })
-    yield { recorded, header, transactions, before, after, facts }
+    yield { recorded, header, transactions, before, after, changes, facts }
   }
 }
 

@@ -108,7 +108,7 @@ describe('a ballot that comes with a wrong accelerator, and from an honest node 
   it('is held only against the sender of the wrong accelerator', async () => {
     const outcome = { code: 'busy', detail: 'the slot is full', hasWrongAccelerator: true }
     const held = { entry: {}, outcome } as Held
-    const [first, repeated] = await outcomesOf([held, { repeats: held }])
+    const [first, repeated] = await outcomesOf([held, { repeats: held }], { isFinal: async () => false })
     assert.equal(first?.hasWrongAccelerator, true)
     assert.deepEqual(repeated, { code: 'busy', detail: 'the slot is full' })
   })

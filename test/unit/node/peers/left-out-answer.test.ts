@@ -31,7 +31,10 @@ function anElection() {
   )
   let pauses = 0
   const source = {
-    chain: { state: () => chain.state },
+    chain: {
+      state: () => chain.state,
+      snapshot: async () => ({ state: () => chain.state, head: () => undefined }),
+    },
     ballots: {
       transaction: async (id: Uint8Array) =>
         [...transactions].find(([hex]) => Buffer.from(id).equals(fromHex(hex)!))?.[1],
@@ -44,7 +47,13 @@ function anElection() {
     signal = new AbortController().signal,
   ): Promise<readonly number[]> => {
     const found: number[] = []
-    for await (const chunk of leftOutAnswer(encodeLeftOutRequest({ uuid, from }), source, signal, 2))
+    for await (const chunk of leftOutAnswer(
+      encodeLeftOutRequest({ uuid, from }),
+      source,
+      signal,
+      'a host',
+      2,
+    ))
       found.push(unwrap(decodePlacedBallot(chunk)).position)
     return found
   }

@@ -1,0 +1,250 @@
+/** Rebuilds one election's lists from its stored entries, and checks them against the roots in its record. */
+
+import { concat, equalBytes, toHex } from '../../base/index.ts'
+import { decodeTally } from '../../election/index.ts'
+import { checkDraftForm } from '../drafts/draft.ts'
+import { BOARD_DEPTH, CHUNK_ENTRIES, MAX_TOTAL_WEIGHT, ROLL_DEPTH } from '../limits.ts'
+import { strikeIn } from '../paper/paper.ts'
+import { strikersCount } from '../paper/waiting-strikes.ts'
+import { electionOf } from '../record/belenios-election.ts'
+import { currentCredential, madeChanges } from '../record/course.ts'
+import { recordRoot } from '../record/record.ts'
+import {
+  type ElectionEntry,
+  type ElectionState,
+  newElection,
+  STRUCK_OFF,
+  sealed,
+} from '../state/election-state.ts'
+import { NO_FURTHER_BALLOTS, withFurther } from '../state/further-ballots.ts'
+import { newPendingRoll, type PendingRoll, withChunk } from '../state/pending-roll.ts'
+import { NO_PLACES, withPlaces } from '../state/place-set.ts'
+import { loadRecent } from '../state/recent-ballots.ts'
+import {
+  buildRoll,
+  ENTRY_BYTES,
+  type HashedChunk,
+  hashedChunk,
+  placeOf,
+  type Roll,
+  rollEntry,
+  weightIn,
+} from '../state/roll.ts'
+import {
+  decodeNamedTicket,
+  emptyBook,
+  type NamedTicket,
+  type TicketBook,
+  withTickets,
+} from '../state/ticket-book.ts'
+import { votersFrom } from '../state/voter-places.ts'
+import { EMPTY_TRIE, type IdTrie, positionOf, trieRoot, withId } from '../trees/id-trie.ts'
+import type { ElectionRecord, RollProgress } from '../types.ts'
+import { type BoardParts, damaged, type ElectionParts, sound } from './image-parts.ts'
+import { loadNumbers, withMixnet } from './load-mixnet.ts'
+import { hashedList, SLICE_VALUES, type Sliced } from './slices.ts'
+
+/** Returns the election with its lists. Throws `Damage` if they are not those of its record. */
+export function* rebuildLists(
+  { index, record, ceremony }: ElectionEntry,
+  parts: ElectionParts,
+): Sliced<ElectionState> {
+  const { draft, administrator, tally } = record
+  sound('the draft', checkDraftForm(draft))
+  const rolls = yield* loadRolls(record, parts)
+  const loaded = withBelenios({
+    ...newElection(index, draft, administrator, ceremony),
+    record,
+    ...rolls,
+    ...(yield* loadBoard(rolls.roll, parts, record)),
+    ...(yield* loadNumbers(rolls.roll, parts)),
+    tickets: yield* loadTickets(parts),
+    ...(tally && { tally: sound('the tally', decodeTally(draft.questions, tally)) }),
+  })
+  if (record.tickets === undefined && parts.tickets.size > 0) damaged('tickets are named by nobody')
+  // `sealed` recomputes the record's roots and counts from the loaded data, so this one comparison checks
+  // them all.
+  if (!equalBytes(recordRoot(sealed(loaded).record), recordRoot(record)))
+    damaged('the record does not follow from the lists')
+  return yield* withMixnet(loaded, parts)
+}
+
+function* loadRolls(
+  record: ElectionRecord,
+  parts: ElectionParts,
+): Sliced<Pick<ElectionState, 'rolls' | 'roll'>> {
+  const expected = (record.roll === undefined ? 0 : 1) + record.rolls.length
+  if (parts.chunks.size !== expected) damaged(`${parts.chunks.size} rolls, not ${expected}`)
+  const rolls = record.rolls.map((progress) => loadPending(progress, parts))
+  if (record.roll === undefined) return { rolls }
+  const { registrar, isWeighted } = record.roll
+  const chunks = parts.chunks.get(toHex(registrar)) ?? damaged('the roll is missing')
+  const ordered = Array.from(
+    { length: chunks.size },
+    (_, i) => chunks.get(i) ?? damaged(`chunk ${i} of the roll is missing`),
+  )
+  const hashed: HashedChunk[] = []
+  for (const [i, chunk] of ordered.entries()) {
+    checkChunk(chunk, i, { count: ordered.length, isWeighted })
+    hashed.push(hashedChunk(chunk))
+    yield
+  }
+  const roll = buildRoll(hashed)
+  if (!equalBytes(roll.root, record.roll.root)) damaged('the roll has another root')
+  return { rolls, roll }
+}
+
+/**
+ * Checks the size and the weights of a roll's chunk. Every chunk must be full, except that the last may be
+ * shorter but not empty. Each weight must be 1, or from 1 to `MAX_TOTAL_WEIGHT` on a weighted roll.
+ */
+function checkChunk(
+  bytes: Uint8Array,
+  index: number,
+  { count, isWeighted }: { readonly count: number; readonly isWeighted: boolean },
+): void {
+  const { length } = bytes
+  const full = CHUNK_ENTRIES * ENTRY_BYTES
+  const isLast = index === count - 1 && length > 0 && length < full && length % ENTRY_BYTES === 0
+  if (index >= count || !(length === full || isLast))
+    damaged(`chunk ${index} of ${count} of a roll has ${length} bytes`)
+  const most = isWeighted ? MAX_TOTAL_WEIGHT : 1n
+  for (let entry = 0; entry < length / ENTRY_BYTES; entry++) {
+    const weight = weightIn(bytes, entry)
+    if (weight < 1n || weight > most) damaged(`a weight of ${weight} on a roll`)
+  }
+}
+
+function loadPending(progress: RollProgress, parts: ElectionParts): PendingRoll {
+  const { registrar, hash, isWeighted, chunks: count, signers } = progress
+  const found = parts.chunks.get(toHex(registrar)) ?? damaged('a roll without chunks')
+  let pending: PendingRoll = { ...newPendingRoll({ registrar, rollHash: hash, isWeighted, count }), signers }
+  for (const [index, bytes] of found) {
+    checkChunk(bytes, index, { count, isWeighted })
+    pending = sound('a roll', withChunk(pending, index, bytes))
+  }
+  return pending
+}
+
+function* loadBoard(
+  roll: Roll | undefined,
+  { board, strikes: strikers }: ElectionParts,
+  record: ElectionRecord,
+): Sliced<
+  Pick<
+    ElectionState,
+    'ballots' | 'seen' | 'counting' | 'voters' | 'voted' | 'further' | 'recent' | 'strikes' | 'withdrawn'
+  >
+> {
+  const { paper, safeguards } = record
+  const voters = roll?.voters ?? 0
+  /** By place on the roll: the position of the voter's last ballot plus one, or 0 if there is none. */
+  const last = new Uint32Array(voters)
+  const places = new Uint32Array(board.length())
+  const again: number[] = []
+  const ballots = yield* hashedList(BOARD_DEPTH, board.length(), (position) => {
+    const ballot = board.at(position) ?? damaged(`ballot ${position} is missing`)
+    if (ballot.place >= voters) damaged('a ballot is from nobody on the roll')
+    if (last[ballot.place] !== 0) again.push(ballot.place)
+    last[ballot.place] = position + 1
+    places[position] = ballot.place
+    return ballot.id
+  })
+  const idAt = (position: number): Uint8Array => board.at(position)!.id
+  const seen = yield* loadSeen(board)
+  if (strikers.size > 0 && paper === undefined) damaged('voters are struck off by nobody')
+  for (const voter of strikers.keys()) if (voter >= voters) damaged('nobody on the roll is struck off')
+  const strikes = yield* hashedList(ROLL_DEPTH, voters, (voter) => {
+    const by = strikers.get(voter)
+    return by && concat(by, new Uint8Array(32 - by.length))
+  })
+  const marked = new Set<number>()
+  for (const place of roll ? markedPlaces(roll, record, strikers) : [])
+    if (marked.add(place).size % SLICE_VALUES === 0) yield
+  const lastOf = (voter: number) => (last[voter] === 0 ? undefined : idAt(last[voter]! - 1))
+  const counting = yield* hashedList(ROLL_DEPTH, voters, (voter) =>
+    marked.has(voter) ? STRUCK_OFF : lastOf(voter),
+  )
+  const voterAt = (position: number): number => places[position]!
+  return {
+    ballots,
+    seen,
+    counting,
+    voters: votersFrom(board.length(), voterAt),
+    recent: loadRecent(safeguards?.minute ?? 0, safeguards?.minuteFrom ?? 0, board.length(), voterAt),
+    voted: withPlaces(NO_PLACES, placesIn(last)),
+    further: withFurther(NO_FURTHER_BALLOTS, again),
+    strikes,
+    withdrawn: yield* hashedList(ROLL_DEPTH, voters, (voter) =>
+      marked.has(voter) ? lastOf(voter) : undefined,
+    ),
+  }
+}
+
+/** Builds the trie of a complete board. It adds ids by their first byte, so each part is hashed only once. */
+function* loadSeen(board: BoardParts): Sliced<IdTrie> {
+  const byFirstByte: (number[] | undefined)[] = []
+  for (let position = 0; position < board.length(); position++) {
+    const first = board.at(position)!.id[0]!
+    byFirstByte[first] ??= []
+    byFirstByte[first].push(position)
+    if (position % SLICE_VALUES === 0) yield
+  }
+  let seen = EMPTY_TRIE
+  for (const positions of byFirstByte) {
+    if (positions === undefined) continue
+    for (const [i, position] of positions.entries()) {
+      const { id } = board.at(position)!
+      if (positionOf(seen, id) !== undefined) damaged(`ballot ${position} is on the board twice`)
+      seen = withId(seen, id, position)
+      if (i % SLICE_VALUES === 0) yield
+    }
+    trieRoot(seen)
+  }
+  return seen
+}
+
+/** Yields the places of all credentials that are revoked, or whose voters are struck off. */
+function* markedPlaces(
+  roll: Roll,
+  record: ElectionRecord,
+  strikers: ReadonlyMap<number, Uint8Array>,
+): Generator<number> {
+  const place = (credential: Uint8Array | undefined): number =>
+    (credential && placeOf(roll, credential)) ?? damaged('a change of voters does not fit the roll')
+  for (const { request } of madeChanges(record))
+    if ('credential' in request.change) yield place(request.change.credential)
+  for (const [first, by] of strikers)
+    if (strikersCount(strikeIn(by).seats) >= record.draft.registrarThreshold)
+      yield place(currentCredential(record, rollEntry(roll, first).credential))
+}
+
+function* placesIn(last: Uint32Array): Generator<number> {
+  for (let place = 0; place < last.length; place++) if (last[place] !== 0) yield place
+}
+
+function* loadTickets({ tickets }: ElectionParts): Sliced<TicketBook> {
+  const known = new Set<string>()
+  let book = emptyBook()
+  for (let from = 0; from < tickets.size; from += SLICE_VALUES) {
+    const entries: [number, NamedTicket][] = []
+    for (let number = from; number < Math.min(tickets.size, from + SLICE_VALUES); number++) {
+      const bytes = tickets.get(number) ?? damaged(`named ticket ${number} is missing`)
+      const entry = sound(`named ticket ${number}`, decodeNamedTicket(bytes))
+      const text = toHex(entry.ticket)
+      if (known.has(text)) damaged(`ticket ${number} is there twice`)
+      known.add(text)
+      entries.push([number, entry])
+    }
+    book = withTickets(book, entries)
+    yield
+  }
+  return book
+}
+
+function withBelenios(election: ElectionState): ElectionState {
+  const { record, roll, ceremony } = election
+  if (record.electionHash === undefined) return election
+  if (roll === undefined || ceremony.step !== 'done') damaged('frozen without all keys and the roll')
+  return { ...election, election: electionOf(record) ?? damaged('another election hash') }
+}

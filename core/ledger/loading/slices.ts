@@ -1,0 +1,45 @@
+/** Cuts the work of loading into slices, so that a running node can do other work between them. */
+import { type ListTree, listRoot, withValues, zeroList } from '../trees/list-tree.ts'
+
+/** A computation that yields after each slice of its work. */
+export type Sliced<T> = Generator<void, T, void>
+
+/** Maximum number of a list's values in one slice, which then takes about a millisecond. */
+export const SLICE_VALUES = 1024
+
+/** Runs all slices without a pause. */
+export function runAtOnce<T>(work: Sliced<T>): T {
+  for (;;) {
+    const step = work.next()
+    if (step.done) return step.value
+  }
+}
+
+/** Runs all slices, and awaits `pause` between them. */
+export async function runInSlices<T>(work: Sliced<T>, pause: () => Promise<void>): Promise<T> {
+  for (;;) {
+    const step = work.next()
+    if (step.done) return step.value
+    await pause()
+  }
+}
+
+/** Makes a list like `listFrom`, and hashes it as it grows. */
+export function* hashedList(
+  depth: number,
+  length: number,
+  value: (index: number) => Uint8Array | undefined,
+): Sliced<ListTree> {
+  let list = zeroList(depth, length)
+  for (let from = 0; from < length; from += SLICE_VALUES) {
+    const values: [number, Uint8Array][] = []
+    for (let index = from; index < Math.min(length, from + SLICE_VALUES); index++) {
+      const one = value(index)
+      if (one !== undefined) values.push([index, one])
+    }
+    list = withValues(list, values)
+    listRoot(list)
+    yield
+  }
+  return list
+}

@@ -1,0 +1,83 @@
+/**
+ * Takes the lists of ended elections out of a state, and puts them back for a reader. An *evicted* election
+ * keeps its record and its key ceremony. Its lists stay on disk, and never change again.
+ *
+ * Execution never needs an evicted list, so no verdict depends on a node's memory, and no block waits for a
+ * load. The acts on an ended election change only its record. The exception is a tallied exchange, whose
+ * tickets can be opened (tickets/tickets.ts). It keeps its lists until its election has ended.
+ *
+ * Only a node evicts. Executing a block and `loadState` keep all lists.
+ */
+import { changed } from '../../base/index.ts'
+import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
+import { mixedQuestions } from '../record/needs.ts'
+import { hasEnded, hasResult } from '../record/status.ts'
+import { changedIndexes, elementAt, elementsOf, withElement } from '../trees/vector.ts'
+import type { ElectionRecord } from '../types.ts'
+import { type ElectionEntry, type ElectionState, hasLists } from './election-state.ts'
+import { electionRecord, findEntry, type State } from './state.ts'
+
+/** Whether no later block can read or change an election's lists. */
+export function isEvictable(state: State, record: ElectionRecord): boolean {
+  if (!hasEnded(record) || record.rolls.length > 0) return false
+  const exchange = hasResult(record) ? exchangeIn(record.draft.questions) : undefined
+  return exchange === undefined || hasEnded(electionRecord(state, exchange.election))
+}
+
+/** Whether this election exists, and the state lacks its lists. */
+export function isEvicted(state: State, uuid: string): boolean {
+  const entry = findEntry(state, uuid)
+  return entry !== undefined && !hasLists(entry)
+}
+
+export function evictedUuids({ inside }: State): readonly string[] {
+  return [...elementsOf(inside.elections)].flatMap((one) => (hasLists(one) ? [] : one.record.draft.uuid))
+}
+
+/** Evicts the elections that have ended between two states. Returns the later state, and their lists. */
+export function evictEnded(
+  before: State,
+  after: State,
+): { readonly state: State; readonly evicted: readonly ElectionState[] } {
+  let state = after
+  const evicted: ElectionState[] = []
+  const exists = (uuid: string): boolean => findEntry(after, uuid) !== undefined
+  for (const index of changedIndexes(before.inside.elections, after.inside.elections)) {
+    const { record } = elementAt(after.inside.elections, index)
+    if (!hasEnded(record)) continue
+    for (const uuid of [record.draft.uuid, ...exchangeUuidsWhile(record.draft.uuid, exists)]) {
+      const one = findEntry(state, uuid)!
+      if (!hasLists(one) || !isEvictable(state, one.record)) continue
+      evicted.push(one)
+      state = withEntry(state, { index: one.index, record: one.record, ceremony: one.ceremony, rolls: [] })
+    }
+  }
+  return { state, evicted }
+}
+
+/** Puts an election's lists into a state. The state's own record stays, because it may be newer. */
+export function withLists(state: State, lists: ElectionState): State {
+  const { record } = elementAt(state.inside.elections, lists.index)
+  return withEntry(state, changed(lists, { record }))
+}
+
+function withEntry(state: State, entry: ElectionEntry): State {
+  const elections = withElement(state.inside.elections, entry.index, entry)
+  return changed(state, { inside: changed(state.inside, { elections }) })
+}
+
+/** About how many bytes of memory each part of the lists takes. */
+const BYTES = { election: 32_768, voter: 64, ballot: 200, strike: 100, ticket: 1000, number: 128, mixed: 640 }
+
+/** Estimates the memory that an election's lists take. */
+export function listBytesOf(record: ElectionRecord): number {
+  const { draft, roll, ballots, paper, tickets, mixing, review, decryptions } = record
+  const works = mixing === undefined || review ? 0 : 1 + mixing.shuffles.length + decryptions.length
+  return (
+    BYTES.election +
+    BYTES.voter * (roll?.voters ?? 0) +
+    BYTES.strike * (paper?.named ?? 0) +
+    BYTES.ticket * (tickets?.named ?? 0) +
+    ballots * (BYTES.ballot + mixedQuestions(draft) * (BYTES.number + BYTES.mixed * works))
+  )
+}

@@ -1,0 +1,78 @@
+/**
+ * Caches the lists of evicted elections (`core/ledger/state/eviction.ts`), and drops the least recently used.
+ *
+ * The limit does not count the largest group of elections with one closing, such as the ballot papers of a
+ * vote. The node has held these together before, and on election night they would push each other out.
+ */
+import { type ElectionState, listBytesOf } from '../../core/ledger/index.ts'
+import type { Clock } from '../clock.ts'
+import { LIST_IDLE_MS, MAX_CACHED_LIST_BYTES } from './limits.ts'
+
+interface Cached {
+  readonly lists: ElectionState
+  readonly bytes: number
+  readonly usedAt: number
+}
+
+export class ListCache {
+  readonly #clock: Pick<Clock, 'monotonic'>
+  /** By uuid, the least recently used first. */
+  readonly #cached = new Map<string, Cached>()
+  /** The lists that long answers are reading. They are in memory anyway, so no second copy is loaded. */
+  readonly #pinned = new Set<{ readonly lists: ElectionState }>()
+
+  constructor(clock: Pick<Clock, 'monotonic'>) {
+    this.#clock = clock
+  }
+
+  get(uuid: string): ElectionState | undefined {
+    const cached = this.#cached.get(uuid)
+    if (cached === undefined)
+      return [...this.#pinned].find(({ lists }) => lists.record.draft.uuid === uuid)?.lists
+    this.#cached.delete(uuid)
+    this.#cached.set(uuid, { ...cached, usedAt: this.#clock.monotonic() })
+    return cached.lists
+  }
+
+  add(lists: ElectionState): void {
+    const { record } = lists
+    this.#cached.set(record.draft.uuid, {
+      lists,
+      bytes: listBytesOf(record),
+      usedAt: this.#clock.monotonic(),
+    })
+    for (const uuid of this.#cached.keys()) {
+      if (this.#limitedBytes() <= MAX_CACHED_LIST_BYTES) return
+      this.#cached.delete(uuid)
+    }
+  }
+
+  /** Lets `get` find an election's cached lists until the returned function is called. */
+  pin(uuid: string): () => void {
+    const lists = this.get(uuid)
+    if (lists === undefined) return () => undefined
+    const pin = { lists }
+    this.#pinned.add(pin)
+    return () => void this.#pinned.delete(pin)
+  }
+
+  dropIdle(): void {
+    for (const [uuid, { usedAt }] of this.#cached) {
+      if (this.#clock.monotonic() - usedAt < LIST_IDLE_MS) return
+      this.#cached.delete(uuid)
+    }
+  }
+
+  #limitedBytes(): number {
+    const byClosing = new Map<number, number>()
+    let [total, largest] = [0, 0]
+    for (const { lists, bytes } of this.#cached.values()) {
+      const { closesAt } = lists.record.draft
+      const ofGroup = bytes + (byClosing.get(closesAt) ?? 0)
+      byClosing.set(closesAt, ofGroup)
+      total += bytes
+      largest = Math.max(largest, ofGroup)
+    }
+    return total - largest
+  }
+}

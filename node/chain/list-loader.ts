@@ -1,0 +1,130 @@
+/**
+ * Loads the lists of evicted elections for answers, and checks them against their records. No block waits for
+ * it: a load runs in slices of about a millisecond.
+ *
+ * One small and one large election load at a time, so a meeting's past motions do not wait for a city's roll.
+ * Clients' hosts take turns, and all requests for one election share its load. A request that waits too long is
+ * refused as `busy`, but a load that has begun goes on, so the next request succeeds.
+ *
+ * Damaged lists are refused, so that the client asks another node. The node keeps running.
+ */
+import { refuse } from '../../core/base/index.ts'
+import {
+  type ElectionState,
+  electionRecord,
+  listBytesOf,
+  loadLists,
+  type State,
+} from '../../core/ledger/index.ts'
+import { NetworkError } from '../../network/index.ts'
+import { type ChainStore, StorageError } from '../../storage/index.ts'
+import type { Clock } from '../clock.ts'
+import { Lanes } from '../trustee/lanes.ts'
+import { LIST_WAIT_MS, MAX_LIST_WAITERS, SMALL_LIST_BYTES } from './limits.ts'
+import { ListCache } from './list-cache.ts'
+
+/** The stored lists of an election that do not match its record. */
+export interface ListDamage {
+  readonly uuid: string
+  readonly name: string
+  readonly reason: string
+}
+
+export interface ListLoaderDependencies {
+  readonly store: Pick<ChainStore, 'stateEntries'>
+  readonly clock: Clock
+  /** Is called once for each damaged election. */
+  readonly onDamage?: ((damage: ListDamage) => void) | undefined
+}
+
+interface Waiter {
+  readonly uuid: string
+  readonly host: string
+  readonly settle: (outcome: Promise<ElectionState>) => void
+}
+
+export class ListLoader {
+  readonly cache: ListCache
+  readonly #dependencies: ListLoaderDependencies
+  readonly #lanes = { small: new Lanes(1), large: new Lanes(1) }
+  readonly #waiters = new Set<Waiter>()
+  readonly #damaged = new Set<string>()
+  #isStopped = false
+
+  constructor(dependencies: ListLoaderDependencies) {
+    this.#dependencies = dependencies
+    this.cache = new ListCache(dependencies.clock)
+  }
+
+  /** Returns the lists of an election that `state` has evicted. Refuses with a `NetworkError`. */
+  async get(state: State, uuid: string, host: string): Promise<ElectionState> {
+    const cached = this.cache.get(uuid)
+    if (cached !== undefined) return cached
+    if (this.#damaged.has(uuid)) throw damaged()
+    // A host gets half as many places as stay free, so that there is room for the next host.
+    const own = [...this.#waiters].filter((one) => one.host === host).length
+    if (this.#isStopped || 2 * own >= MAX_LIST_WAITERS - this.#waiters.size) throw busy()
+    return new Promise((resolve) => {
+      const timer = this.#dependencies.clock.setTimer(LIST_WAIT_MS, () => settle(Promise.reject(busy())))
+      const settle: Waiter['settle'] = (outcome) => {
+        timer.cancel()
+        this.#waiters.delete(waiter)
+        resolve(outcome)
+      }
+      const waiter = { uuid, host, settle }
+      this.#waiters.add(waiter)
+      const size = listBytesOf(electionRecord(state, uuid)!) <= SMALL_LIST_BYTES ? 'small' : 'large'
+      void this.#lanes[size].run(host, () => this.#serve(waiter, state))
+    })
+  }
+
+  /** Refuses all waiting requests. A running load ends after its slice. */
+  stop(): void {
+    this.#isStopped = true
+    for (const { settle } of this.#waiters) settle(Promise.reject(busy()))
+  }
+
+  async #serve(waiter: Waiter, state: State): Promise<void> {
+    if (!this.#waiters.has(waiter)) return
+    const outcome = this.#load(state, waiter.uuid)
+    await outcome.catch(() => undefined)
+    for (const { uuid, settle } of this.#waiters) if (uuid === waiter.uuid) settle(outcome)
+  }
+
+  async #load(state: State, uuid: string): Promise<ElectionState> {
+    const { store, clock, onDamage } = this.#dependencies
+    let pausedAt = Number.NEGATIVE_INFINITY
+    const pause = async (): Promise<void> => {
+      if (this.#isStopped) throw busy()
+      // Many slices are nearly empty, and on a busy node each pause is long.
+      if (clock.monotonic() === pausedAt) return
+      await clock.pause()
+      pausedAt = clock.monotonic()
+    }
+    const loaded = await loadLists(state, uuid, (range) => store.stateEntries(range), pause).catch(
+      (error) => {
+        if (error instanceof StorageError && error.code === 'damaged')
+          return refuse(error.code, error.message)
+        throw error
+      },
+    )
+    if (loaded.ok) {
+      this.cache.add(loaded.value)
+      return loaded.value
+    }
+    this.#damaged.add(uuid)
+    onDamage?.({ uuid, name: electionRecord(state, uuid)!.draft.name, reason: loaded.error.detail })
+    throw damaged()
+  }
+}
+
+function busy(): NetworkError {
+  return new NetworkError(
+    'refused',
+    'busy: this node is reading ended elections from its disk, try again later',
+  )
+}
+
+function damaged(): NetworkError {
+  return new NetworkError('refused', "this node's copy of the election is damaged; ask another node")
+}

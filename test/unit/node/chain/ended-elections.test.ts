@@ -1,0 +1,249 @@
+import { strict as assert } from 'node:assert'
+import { concat, equalBytes, unwrap } from '../../../../core/base/index.ts'
+import { ballotId } from '../../../../core/election/index.ts'
+import * as ledger from '../../../../core/ledger/index.ts'
+import { boardKey, chunkKey } from '../../../../core/ledger/state/image.ts'
+import * as network from '../../../../network/index.ts'
+import { Chain } from '../../../../node/chain/chain.ts'
+import * as limits from '../../../../node/chain/limits.ts'
+import { ListCache } from '../../../../node/chain/list-cache.ts'
+import type { ListDamage } from '../../../../node/chain/list-loader.ts'
+import { NO_METER } from '../../../../node/meter.ts'
+import { answerRequests, type ResponderDependencies } from '../../../../node/peers/responder.ts'
+import { Pool } from '../../../../node/pool/pool.ts'
+import { checkChain } from '../../../../node/repair/check-chain.ts'
+import type { ChainStore } from '../../../../storage/index.ts'
+import { createManualClock } from '../../../support/basics/manual-clock.ts'
+import { keyOf } from '../../../support/basics/parties.ts'
+import { aCertificate } from '../../../support/ledger/certificates.ts'
+import { aDecryption, anAct, type TestChain } from '../../../support/ledger/ledger-builders.ts'
+import {
+  aNodeChain,
+  ballotOn,
+  type NodeChain,
+  openElectionsOn,
+  placeOf,
+} from '../../../support/node/node-chain.ts'
+
+/** A chain with tallied elections. In each, the first two of three voters have voted. */
+async function anOldChain(count = 1) {
+  const on = await aNodeChain()
+  const drafts = await openElectionsOn(on, Array(count).fill(3))
+  const uuids = drafts.map(({ uuid }) => uuid)
+  const ballots = uuids.flatMap((uuid) => [0, 1].map((voter) => ballotOn(on, uuid, voter)))
+  await on.extend(ballots.map(({ transaction }) => transaction))
+  await on.extend([], drafts[0]!.closesAt)
+  for (const name of ['validator 1', 'validator 2'])
+    await on.extend(uuids.map((uuid) => aDecryption(placeOf(on) as TestChain, uuid, name)))
+  assert.deepEqual(ledger.evictedUuids(on.chain.state()), uuids)
+  return { on, uuids, uuid: uuids[0]!, cast: castOf(ballots[0]!) }
+}
+
+function castOf({ transaction, bytes }: ReturnType<typeof ballotOn>) {
+  assert.ok(transaction.kind === 'ballot')
+  const { uuid, credential } = transaction.ballot
+  return { uuid, credential, ballotId: ballotId(transaction.ballot), bytes, waitMs: 0 }
+}
+
+/** Starts a node on the chain's disk, which flips a bit in the value of the key `flipped`. */
+async function restarted(on: NodeChain, flipped?: Uint8Array) {
+  /** The indexes of the elections whose rolls were read. */
+  const loads: number[] = []
+  const damages: ListDamage[] = []
+  let ready = Promise.resolve()
+  const stateEntries: ChainStore['stateEntries'] = async function* (range) {
+    await ready
+    for await (const [key, value] of on.store.stateEntries(range)) {
+      if (key[0] === 'c'.charCodeAt(0)) loads.push(key[4]!)
+      yield [key, flipped && equalBytes(key, flipped) ? value.with(3, value[3]! ^ 1) : value]
+    }
+  }
+  const store = new Proxy(on.store, {
+    get: (real, name: keyof ChainStore) => (name === 'stateEntries' ? stateEntries : real[name].bind(real)),
+  })
+  const chain = await Chain.open(on, { ...on, store, onDamage: (damage) => damages.push(damage) })
+  const pool = new Pool({}, { ...on, chain, meter: NO_METER })
+  /** Stalls the disk until the returned function is called. */
+  const stall = (): (() => void) => {
+    let resume = (): void => undefined
+    ready = new Promise((resolve) => {
+      resume = resolve
+    })
+    return resume
+  }
+  return { chain, store, loads, damages, stall, request: requester({ ...on, chain, pool }) }
+}
+
+function requester(on: NodeChain): (protocol: network.Protocol, body: Uint8Array) => Promise<Uint8Array[]> {
+  const handlers = new Map<string, network.RequestHandler>()
+  answerRequests({
+    ...on,
+    transport: { handle: handlers.set.bind(handlers) },
+  } as unknown as ResponderDependencies)
+  return async (protocol, body) => {
+    const chunks: Uint8Array[] = []
+    for await (const chunk of handlers.get(protocol)!('a client', body, new AbortController().signal))
+      chunks.push(chunk)
+    return chunks
+  }
+}
+
+function requestsAbout(cast: ReturnType<typeof castOf>): readonly [network.Protocol, Uint8Array][] {
+  return [
+    ['ballot', network.encodeBallotRequest(cast)],
+    ['voter', network.encodeVoterRequest({ ...cast, wantsOffices: false })],
+    ['growth', network.encodeGrowthRequest({ uuid: cast.uuid, ballots: 1 })],
+    ['archive', network.encodeUuid(cast.uuid)],
+  ]
+}
+
+describe('a node with ended elections', () => {
+  it('starts without their lists, loads them once, and answers as it did before its restart', async () => {
+    const { on, uuid, cast } = await anOldChain(2)
+    const node = await restarted(on)
+    for (const protocol of ['election', 'summary'] as const)
+      await node.request(protocol, network.encodeUuid(uuid))
+    assert.ok(ledger.beleniosElection(node.chain.state(), uuid))
+    assert.deepEqual(node.loads, [])
+    const answers = (request: typeof node.request) =>
+      Promise.all(requestsAbout(cast).map((one) => request(...one)))
+    assert.deepEqual(await answers(node.request), await answers(requester(on)))
+    assert.deepEqual(node.loads, [0])
+  })
+
+  it('never takes missing lists for empty ones', async () => {
+    const { on, cast } = await anOldChain()
+    assert.throws(() => ledger.proveBallot(on.chain.state(), cast), /loaded before they are read/)
+  })
+
+  it('declares a result while its lists load, and proves the ballot against the new block', async () => {
+    const { on, uuid, cast } = await anOldChain()
+    const { chain, stall } = await restarted(on)
+    const resume = stall()
+    const loading = chain.snapshot(uuid)
+    const figures = ledger.resultFigures(ledger.electionRecord(chain.state(), uuid)!)
+    const acts = ['registrar 1', 'registrar 2'].map((name) =>
+      anAct(placeOf(on), uuid, name, { kind: 'declare', figures, lots: [] }),
+    )
+    const { block } = await chain.build(acts.map(ledger.identified), chain.state().head.time + 1)
+    await chain.commit(block, aCertificate(on.networkId, block, [0, 1]))
+    resume()
+    const snapshot = await loading
+    assert.equal(snapshot.head()?.header, block.header)
+    assert.equal(ledger.statusOf(ledger.electionRecord(snapshot.state(), uuid)!), 'declared')
+    const proof = ledger.proveBallot(snapshot.state(), cast)
+    assert.ok(unwrap(ledger.verifyBallot(block.header.stateRoot, cast, proof))?.onBoard)
+  })
+
+  it('refuses a late ballot without a load, and gives a ballot that is sent again its proof', async () => {
+    const { on, uuid, cast } = await anOldChain()
+    const { request, loads } = await restarted(on)
+    const send = async (one: typeof cast) => {
+      const [outcomes, ...proofs] = await request('cast', network.encodeCastRequest(one))
+      return [unwrap(network.decodeOutcomes(outcomes!))[0]?.code, proofs.length, loads.length]
+    }
+    assert.deepEqual(await send(castOf(ballotOn(on, uuid, 2))), ['not-open', 0, 0])
+    assert.deepEqual(await send(cast), ['known', 1, 1])
+  })
+
+  for (const [list, key] of [
+    ['roll', chunkKey(0, keyOf('registrar 1'), 0)],
+    ['board', boardKey(0, 0)],
+  ] as const)
+    it(`serves nothing from a ${list} with a flipped bit, reports it once, and a check finds it`, async () => {
+      const { on, uuids, cast } = await anOldChain(2)
+      const node = await restarted(on, key)
+      for (const one of requestsAbout(cast))
+        await assert.rejects(node.request(...one), /damaged; ask another node/)
+      await node.chain.snapshot(uuids[1]!)
+      assert.deepEqual([node.loads, node.damages.map(({ uuid }) => uuid)], [[0, 1], [uuids[0]]])
+      assert.match((await checkChain(node.store, on)).faults.join(), /the stored state: election 0/)
+    })
+
+  it('does not start with an entry that belongs to no election', async () => {
+    const { on } = await anOldChain()
+    for (const stray of [
+      boardKey(1, 0),
+      boardKey(0, 0).slice(0, 2),
+      Uint8Array.of(0),
+      concat(Uint8Array.of(255), keyOf('x')),
+    ]) {
+      const loaded = await ledger.loadLiveState(on.genesis, on.networkId, async function* (range) {
+        yield* on.store.stateEntries(range)
+        if (Buffer.compare(range.from, stray) <= 0 && (!range.to || Buffer.compare(stray, range.to) < 0))
+          yield [stray, new Uint8Array(36)]
+      })
+      assert.equal(loaded.ok, false)
+    }
+  })
+
+  it('lets hosts take turns', async () => {
+    const { on, uuids } = await anOldChain(4)
+    const { chain, loads } = await restarted(on)
+    await Promise.all(uuids.map((uuid, i) => chain.snapshot(uuid, i < 3 ? 'a collector' : 'a voter')))
+    assert.deepEqual(loads, [0, 3, 1, 2])
+  })
+
+  it('answers busy to too many requests and after a long wait, but finishes the load', async () => {
+    const { on, uuid } = await anOldChain()
+    const { chain, loads, stall } = await restarted(on)
+    const resume = stall()
+    let busy = 0
+    const ask = async (hosts: readonly string[]): Promise<number> => {
+      for (const host of hosts)
+        chain.snapshot(uuid, host).catch(({ message }) => /^busy/.test(message) && busy++)
+      await on.clock.advance(0)
+      return busy
+    }
+    const share = limits.MAX_LIST_WAITERS / 3
+    assert.equal(await ask(Array(share + 1).fill('one host')), 1)
+    assert.equal(await ask(Array.from({ length: 2 * share + 1 }, (_, i) => `host ${i}`)), 2)
+    await on.clock.advance(limits.LIST_WAIT_MS)
+    assert.equal(busy, 2 + limits.MAX_LIST_WAITERS)
+    resume()
+    await chain.snapshot(uuid)
+    assert.deepEqual(loads, [0])
+  })
+})
+
+describe('the cache of lists', () => {
+  const sized = (uuid: string, closesAt: number, voters: number) =>
+    ({
+      record: { draft: { uuid, closesAt, questions: [] }, roll: { voters }, ballots: 0 },
+    }) as unknown as ledger.ElectionState
+  const bytesOf = (voters: number): number => ledger.listBytesOf(sized('', 0, voters).record)
+  /** The voters of an election that fills half of the cache. */
+  const half = (limits.MAX_CACHED_LIST_BYTES / 2 - bytesOf(0)) / (bytesOf(1) - bytesOf(0))
+  const among = (cache: ListCache, uuids: string): string =>
+    [...uuids].filter((uuid) => cache.get(uuid)).join('')
+
+  it('drops the least recently used beyond its limit', () => {
+    const cache = new ListCache(createManualClock(0))
+    for (const [i, uuid] of [...'abc'].entries()) cache.add(sized(uuid, i, half))
+    assert.equal(among(cache, 'bca'), 'bca')
+    cache.add(sized('d', 3, 1))
+    assert.equal(among(cache, 'abcd'), 'acd')
+  })
+
+  it('holds all papers of one large vote, but not two such votes', () => {
+    const cache = new ListCache(createManualClock(0))
+    for (const uuid of 'abc') cache.add(sized(uuid, 0, 3 * half))
+    assert.equal(among(cache, 'abc'), 'abc')
+    cache.add(sized('d', 1, 3 * half))
+    assert.equal(among(cache, 'abcd'), 'd')
+  })
+
+  it('drops unused lists, but shares those that an archive is reading', async () => {
+    const clock = createManualClock(0)
+    const cache = new ListCache(clock)
+    for (const uuid of 'ab') cache.add(sized(uuid, 0, 1))
+    const unpin = cache.pin('a')
+    await clock.advance(1)
+    cache.add(sized('c', 0, 1))
+    await clock.advance(limits.LIST_IDLE_MS - 1)
+    cache.dropIdle()
+    assert.equal(among(cache, 'abc'), 'ac')
+    unpin()
+    assert.equal(among(cache, 'abc'), 'c')
+  })
+})

@@ -106,6 +106,8 @@ export const LEFT_OUT_BYTES_MAX: number = 64 * 1024 * 1024
  * keeps, encoded as base64. One change takes 33 kB in a network of 256 validators.
  */
 export const RECEIPT_CHARACTERS_MAX: number = 16 * 1024 * 1024
+/** Maximum number of receipts in one file. No series has more ballot papers or motions. */
+export const RECEIPTS_MAX = 128
 /**
  * Maximum length of a challenge file (see `voting/challenge.ts`), in characters. The file holds a receipt,
  * the ballot and the election as quoted JSON, and the randomness of all proofs.

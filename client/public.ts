@@ -61,3 +61,4 @@ export type {
   WithdrawnAnswer,
 } from './api.ts'
 export { PsephosError, type PsephosErrorCode } from './error.ts'
+export { joinReceipts, splitReceipts } from './voting/receipt-file.ts'

@@ -89,11 +89,14 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
   const verified = (receipt: string): ReceiptContent => orThrow(verifyReceipt(receipt, trust))
   /** The election that was read last. It is cached because the voter usually votes in it next. */
   let known: CertifiedElection | undefined
+  /** The ballot papers that were found last. */
+  let papers: readonly ElectionRecord[] = []
   const loadKernels = (): Promise<unknown> | undefined => {
-    const hasDigits = known !== undefined && provisionsOf(known.record).returnCodes === true
+    const records = known === undefined ? papers : [known.record, ...papers]
+    const hasDigits = records.some((record) => provisionsOf(record).returnCodes)
     // If the code for the digits fails to load now, `returnCodes` reports that.
     if (hasDigits) digits().catch(() => undefined)
-    return platform.loadSecrets?.(hasDigits || known?.record.draft.questions.some(isNumbers))
+    return platform.loadSecrets?.(hasDigits || records.some(({ draft }) => draft.questions.some(isNumbers)))
   }
   const prepare = async (
     { election, credential, answers }: Choice,
@@ -139,7 +142,10 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
         loaded(import('./voting/papers.ts')),
         platform.loadSecrets?.(),
       ])
-      return findPapers(reader(), letter)
+      const found = await findPapers(reader(), letter)
+      papers = found.papers.flatMap(({ election }) => recordBehind(election) ?? [])
+      void loadKernels()
+      return found
     },
     followMeeting: async (following) => {
       const [part] = await Promise.all([loaded(import('./voting/meeting.ts')), platform.loadSecrets?.()])

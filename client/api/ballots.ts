@@ -74,6 +74,14 @@ export interface CastOptions {
   readonly replaces?: string | null | undefined
   /** Abort it if the device may soon stop, as a hidden page does. All peers then get the ballot at once. */
   readonly leaving?: AbortSignal | undefined
+  /**
+   * Called when the signed ballot is stored, so that `resume` can send it. The sending waits for the returned
+   * promise. Use it to store the ballots of several papers before the first one leaves. `opening` is that of
+   * the step `sent`.
+   */
+  readonly beforeSending?:
+    | ((ballot: { readonly tracker: string; readonly opening?: string }) => Promise<unknown>)
+    | undefined
 }
 
 /** A voter's answers, to be encrypted and cast in one step. */

@@ -181,7 +181,7 @@ export interface Voter extends LogInVoter {
    * never by their names. Show it before a voter casts.
    */
   custody(uuid: string): Promise<Custody>
-  /** Verifies a receipt offline and returns what it proves. */
+  /** Verifies a receipt offline and returns what it proves. `splitReceipts` finds the receipts in a file. */
   verify(receipt: string): ReceiptContent
   /** Disconnects from all peers and closes the store. */
   close(): Promise<void>

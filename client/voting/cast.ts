@@ -52,7 +52,7 @@ export interface CastOrder extends Pick<Terms, 'closing' | 'rule'> {
 export async function castBallot(
   reader: VotingReader,
   { credential, earlier, sign, closesAt, time, timeoutMs, closing, rule }: CastOrder,
-  { ignoreEarlier = false, onProgress = () => {}, leaving }: CastOptions,
+  { ignoreEarlier = false, onProgress = () => {}, leaving, beforeSending }: CastOptions,
 ): Promise<CastBallot> {
   const terms: Terms = { patience: patienceOf(reader, timeoutMs), closing, rule, onProgress, leaving }
   const keeping = keepingWith(reader)
@@ -72,6 +72,7 @@ export async function castBallot(
   // tab also resends the other's ballot until it is final. Otherwise a delayed ballot could replace one
   // that the voter casts later.
   await finishOthers(signed.ballot)
+  await beforeSending?.({ tracker: tracker(ballotId(signed.ballot)) })
   return whileKept(signed.ballot, deliver(reader, signed, terms), keeping)
 }
 

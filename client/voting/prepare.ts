@@ -92,13 +92,16 @@ export async function prepareBallot(
       use = 'cast'
       const closesAt = provisionsOf(record).closing?.latest ?? record.draft.closesAt
       const order = { ...named(options), credential, closesAt, closing: closingOf(record), time, timeoutMs }
-      const onProgress: CastOptions['onProgress'] = (progress) =>
-        options.onProgress?.(
-          progress.step === 'sent' && provisionsOf(record).returnCodes
-            ? { ...progress, opening: openingText(order.sign().ballot, opening) }
-            : progress,
-        )
-      return castBallot(reader, order, { ...options, onProgress })
+      const withOpening = <T>(ballot: T): T =>
+        provisionsOf(record).returnCodes
+          ? { ...ballot, opening: openingText(order.sign().ballot, opening) }
+          : ballot
+      return castBallot(reader, order, {
+        ...options,
+        onProgress: (progress) =>
+          options.onProgress?.(progress.step === 'sent' ? withOpening(progress) : progress),
+        beforeSending: async (ballot) => options.beforeSending?.(withOpening(ballot)),
+      })
     },
     challenge: () => {
       assert(use !== 'cast', 'a ballot that was cast is never opened')

@@ -69,8 +69,8 @@ If your letter has check numbers, the command shows yours once the ballot is fin
 letter. If the command stops before that, repeat it on the same machine: it then only shows the numbers.
 
 If your letter is for several ballot papers or a meeting, give the id in its link. The command then lists
-your papers or motions with their ids. At a terminal, it leads you through the open ones; --answers,
---receipt and --challenge need the id of one.`)
+your papers or motions with their ids. At a terminal, it leads you through the open ones, and writes
+one receipt file. --answers and --challenge need the id of one.`)
     .examples(
       "psephos vote UUID --credential voter.txt --answers '[[1,0]]' " +
         '--receipt receipt.json --home ./town/node-1',
@@ -99,7 +99,8 @@ your papers or motions with their ids. At a terminal, it leads you through the o
     .explain(`
 The exit code is 1 if the ballot does not count: a later ballot was cast with the same credential, the voter
 was struck off after voting on paper, the code was revoked, the election was cancelled, or the ballot is not
-on the board.`)
+on the board. For a file with several ballot papers, it is 1 if any of its ballots does not count, and --json
+has one entry for each in "receipts".`)
     .examples('psephos receipt check receipt.json --genesis genesis.json --peer https://vote.example.org/')
     .runs(async () => (await import('./receipts.ts')).runReceiptCheck)
 

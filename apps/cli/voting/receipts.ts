@@ -1,6 +1,6 @@
 /**
  * `psephos receipt check` asks whether a ballot still counts. `psephos receipt verify` verifies a receipt
- * offline.
+ * offline. Both also take a file with the receipts of several ballot papers.
  */
 
 import { courseLines } from '../../../client/changes/index.ts'
@@ -13,6 +13,7 @@ import {
   parseBallotName,
   type ReceiptContent,
   type Standing,
+  splitReceipts,
   type Trust,
   verifyReceipt,
 } from '../../../client/index.ts'
@@ -40,32 +41,67 @@ export async function runReceiptCheck(
   options: NetworkOptions,
   context: Context,
 ): Promise<void> {
-  const text = isBallotName(fileOrText) ? undefined : await readText(fileOrText, RECEIPT_BYTES_MAX)
-  const { standing, receipt, record, isOld } = await withNetwork(
-    options,
-    context,
-    async ({ client, trust }) => {
-      const receipt = text === undefined ? undefined : orFail(verifyReceipt(text, trust))
-      const { uuid, ballotId } = receipt === undefined ? nameOf(fileOrText, trust) : ballotOf(receipt)
-      const [standing, election] = await Promise.all([
-        asResult(client.standing(uuid, ballotId, receipt?.credential)),
-        asResult(client.election(uuid)),
-      ])
-      const proved = orFail(standing)
-      const { record } = orFail(election)
-      const isOld = text !== undefined && !proved.isOnBoard && isOfFormerValidators(text, { client, trust })
-      return {
-        standing: { status: statusOf({ ...record, phase: proved.phase }), ...proved },
-        record,
-        receipt,
-        isOld,
-      }
-    },
-  )
-  const failure = failureOf(standing, receipt && { ...receipt, isOld }, record)
-  sayStanding(standing, record, context)
+  const texts = isBallotName(fileOrText)
+    ? [undefined]
+    : splitReceipts(await readText(fileOrText, RECEIPT_BYTES_MAX))
+  const checked: CheckedBallot[] = []
+  await withNetwork(options, context, async (connection) => {
+    for (const text of texts) checked.push(await checkBallot(connection, text, fileOrText))
+  })
+  for (const [index, { standing, record, failure }] of checked.entries()) {
+    if (index > 0) context.say('')
+    sayStanding(standing, record, context)
+    if (checked.length > 1 && failure) context.say(`It does not count: ${failure.message}`)
+  }
+  const failed = checked.filter(({ failure }) => failure !== undefined)
+  const receipts = checked.map(checkFields)
+  context.end(fileFields(receipts))
+  const failure = failed[0]?.failure
+  if (failure === undefined) return
+  const names = failed.map(({ record }) => `"${oneLine(record.draft.name)}"`).join(', ')
+  throw checked.length === 1
+    ? failure
+    : new OfficeError(failure.code, `the file's ballot does not count for ${names}`)
+}
+
+interface CheckedBallot {
+  readonly standing: FullStanding
+  readonly record: ElectionRecord
+  /** Why the ballot does not count. */
+  readonly failure: OfficeError | undefined
+}
+
+/** Reads the status of the ballot with the receipt `text`. Without one, `name` identifies it. */
+async function checkBallot(
+  connection: Connection,
+  text: string | undefined,
+  name: string,
+): Promise<CheckedBallot> {
+  const { client, trust } = connection
+  const receipt = text === undefined ? undefined : orFail(verifyReceipt(text, trust))
+  const { uuid, ballotId } = receipt === undefined ? nameOf(name, trust) : ballotOf(receipt)
+  const [read, election] = await Promise.all([
+    asResult(client.standing(uuid, ballotId, receipt?.credential)),
+    asResult(client.election(uuid)),
+  ])
+  const proved = orFail(read)
+  const { record } = orFail(election)
+  const isOld = text !== undefined && !proved.isOnBoard && isOfFormerValidators(text, connection)
+  const standing = { status: statusOf({ ...record, phase: proved.phase }), ...proved }
+  return { standing, record, failure: failureOf(standing, receipt && { ...receipt, isOld }, record) }
+}
+
+type BallotFields = Readonly<Record<string, unknown>> & { readonly ok: boolean; readonly counts: boolean }
+
+/** Puts a ballot that does not count at the top, so that a script for single receipts does not miss it. */
+function fileFields(receipts: readonly BallotFields[]): BallotFields {
+  const leading = receipts.find(({ counts }) => !counts) ?? receipts[0]!
+  return { ...leading, ...(receipts.length > 1 && { receipts }) }
+}
+
+function checkFields({ standing, record, failure }: CheckedBallot): BallotFields {
   const { election, tracker, height, phase, status, counts, isOnBoard, isStruckOff, replacedBy } = standing
-  context.end({
+  return {
     ok: failure === undefined,
     election,
     tracker,
@@ -80,8 +116,7 @@ export async function runReceiptCheck(
     status,
     height,
     time: isoTime(standing.time),
-  })
-  if (failure !== undefined) throw failure
+  }
 }
 
 /**
@@ -217,23 +252,30 @@ export async function runReceiptVerify(
   context: Context,
 ): Promise<void> {
   const trust = await readTrust(options.genesis, options.checkpoint)
-  const verified = ofFile(file, verifyReceipt(await readText(file, RECEIPT_BYTES_MAX), trust))
-  const { election, tracker, weight, height, time, counts, isOld = false } = verified
+  const texts = splitReceipts(await readText(file, RECEIPT_BYTES_MAX))
+  const verified = texts.map((text) => ofFile(file, verifyReceipt(text, trust)))
   const check = shell`psephos receipt check ${file} ${context.given.network}`
-  const needsCheck = isOld || trust.checkpoint === undefined
-  const weighted = weight === 1n ? '' : `, of weight ${weight}`
-  context.say(
-    ...verdictLines(isOld, trust, check),
-    `A quorum of the validators of "${trust.genesis.network}" signed that ballot`,
-    '',
-    `  ${tracker}`,
-    '',
-    `is on the board of election ${election} at height ${height} (${localTime(time)}).`,
-    counts
-      ? `At that height it was the ballot that counts for its credential${weighted}.`
-      : `At that height it did not count for the credential in the receipt. To see why, run ${check}`,
-  )
-  context.end({ ok: true, election, tracker, weight, height, time: isoTime(time), counts, isOld, needsCheck })
+  const hasOld = verified.some(({ isOld }) => isOld)
+  context.say(...verdictLines(hasOld, trust, check))
+  for (const { election, tracker, weight, height, time, counts } of verified) {
+    const weighted = weight === 1n ? '' : `, of weight ${weight}`
+    if (verified.length > 1) context.say('')
+    context.say(
+      `A quorum of the validators of "${trust.genesis.network}" signed that ballot`,
+      '',
+      `  ${tracker}`,
+      '',
+      `is on the board of election ${election} at height ${height} (${localTime(time)}).`,
+      counts
+        ? `At that height it was the ballot that counts for its credential${weighted}.`
+        : `At that height it did not count for the credential in the receipt. To see why, run ${check}`,
+    )
+  }
+  const receipts = verified.map(({ election, tracker, weight, height, time, counts, isOld = false }) => {
+    const needsCheck = isOld || trust.checkpoint === undefined
+    return { ok: true, election, tracker, weight, height, time: isoTime(time), counts, isOld, needsCheck }
+  })
+  context.end(fileFields(receipts))
 }
 
 function verdictLines(isOld: boolean, { checkpoint }: Trust, check: string): readonly string[] {

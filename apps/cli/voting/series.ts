@@ -29,7 +29,9 @@ export async function voteInSeries(
     context.progress(`${paper.election.uuid}  ${oneLine(paper.election.name)}: ${stateOf(paper)}`)
   if (voteIn === undefined || context.terminal === undefined) {
     const ids = papers.map(({ election }) => election.uuid).join(', ')
-    throw usageError(`--answers, --receipt and --challenge need the id of one ballot paper or motion: ${ids}`)
+    throw usageError(
+      `--answers, --replaces and --challenge need the id of one ballot paper or motion: ${ids}`,
+    )
   }
   const ballots: object[] = []
   const due = papers.filter((paper) => stateOf(paper) === DUE)

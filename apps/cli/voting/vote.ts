@@ -19,6 +19,7 @@ import {
   type Client,
   type ClientError,
   credentialOf,
+  joinReceipts,
   notOnRoll,
   notOpenText,
   noVoteText,
@@ -69,6 +70,8 @@ export interface VoteOptions extends NetworkOptions, Answers, ReplacesOption {
   /** The answers as JSON, or `@FILE`. Without this option, the command asks at the terminal. */
   readonly answers?: string
   readonly receipt?: string
+  /** Takes the receipt, if it goes into one file with others. */
+  readonly onReceipt?: (receipt: string) => void
   readonly challenge?: string
   readonly qr?: boolean
   readonly timeout?: number
@@ -98,19 +101,8 @@ export async function runVote(uuid: string, options: VoteOptions, context: Conte
   const credential = await readCredential(options.credential, uuid, context, isCopyOf)
   const askedAt = firstReadAt ?? Date.now()
   const vote = async (connection: Connection): Promise<void> => {
-    const voteIn = (id: string): Promise<object> =>
-      voteOnce(connection, { uuid: id, credential, given, replaces, askedAt }, options, context)
-    const canAsk = [given, replaces, options.receipt, options.challenge].every(
-      (option) => option === undefined,
-    )
-    const outcome = isSeriesId(uuid)
-      ? await voteInSeries(
-          connection.client,
-          { series: uuid, credential },
-          canAsk ? voteIn : undefined,
-          context,
-        )
-      : await voteIn(uuid)
+    const order = { uuid, credential, given, replaces, askedAt }
+    const outcome = await (isSeriesId(uuid) ? voteOnPapers : voteOnce)(connection, order, options, context)
     context.end({ ok: true, ...outcome })
   }
   const inLineMs = options.timeout && options.timeout * 1000
@@ -132,6 +124,34 @@ interface Vote {
   readonly replaces: CastOptions['replaces']
   /** When the command had the credential, and had not yet waited for any peer. */
   readonly askedAt: number
+}
+
+/** Votes on the papers of a series. One file gets the receipts, even if a later paper fails. */
+async function voteOnPapers(
+  connection: Connection,
+  vote: Vote,
+  { receipt, ...options }: VoteOptions,
+  context: Context,
+): Promise<object> {
+  if (receipt !== undefined) await requireFree(receipt)
+  const receipts: string[] = []
+  const each =
+    receipt === undefined ? options : { ...options, onReceipt: (one: string) => receipts.push(one) }
+  const voteIn = (uuid: string): Promise<object> => voteOnce(connection, { ...vote, uuid }, each, context)
+  const canAsk = [vote.given, vote.replaces, options.challenge].every((option) => option === undefined)
+  const letter = { series: vote.uuid, credential: vote.credential }
+  let written = {}
+  const outcome = await voteInSeries(connection.client, letter, canAsk ? voteIn : undefined, context).finally(
+    async () => {
+      if (receipt === undefined || receipts.length === 0) return
+      written = await writeReceipt(
+        joinReceipts(receipts),
+        { receipt, isOnly: true, hasDigits: false },
+        context,
+      )
+    },
+  )
+  return { ...outcome, ...written }
 }
 
 /**
@@ -334,7 +354,7 @@ async function endChallenged(
   return { election: uuid, challenged: true, commitment, challenge: file }
 }
 
-interface Ending extends Pick<VoteOptions, 'receipt' | 'qr'> {
+interface Ending extends Pick<VoteOptions, 'receipt' | 'onReceipt' | 'qr'> {
   readonly networkId: Uint8Array
   readonly isOnly: boolean
   readonly hasDigits: boolean
@@ -399,11 +419,12 @@ function wordsOf(progress: CastProgress, nameOf: (peer: string) => string): stri
  */
 async function writeReceipt(
   json: string,
-  { receipt: path, isOnly, hasDigits }: Ending,
+  { receipt: path, onReceipt, isOnly, hasDigits }: Omit<Ending, 'networkId'>,
   context: Context,
 ): Promise<object> {
   if (path === undefined) {
-    context.say('With --receipt FILE you get a proof that anyone can verify offline.')
+    if (onReceipt !== undefined) onReceipt(json)
+    else context.say('With --receipt FILE you get a proof that anyone can verify offline.')
     return {}
   }
   try {

@@ -98,7 +98,8 @@ function preparedBallot(election: string, opening: string): PreparedBallot {
   return {
     commitment: randomText(),
     challenge: () => JSON.stringify({ trial: true, election }),
-    cast: async (_timeoutMs?: number, { onProgress }: CastOptions = {}) => {
+    cast: async (_timeoutMs?: number, { onProgress, beforeSending }: CastOptions = {}) => {
+      await beforeSending?.({ tracker, opening })
       onProgress?.({ step: 'sent', attempt: 1, tracker, opening })
       await wait()
       onProgress?.({ step: 'accepted', peer: 'trial', peers: 1 })

@@ -1,13 +1,27 @@
 /**
- * Casts the voter's ballot. There are three possible outcomes: the ballot arrived, it was refused, or its
+ * Casts the voter's ballots. Each has three possible outcomes: the ballot arrived, it was refused, or its
  * state is unknown. The client keeps the signed ballot until that ballot is in a final block, so a retry
  * sends the same ballot.
  */
-import type { CastProgress, PreparedBallot, PsephosError, PsephosErrorCode } from '../../../client/pages.ts'
+import type {
+  CastOptions,
+  CastProgress,
+  PreparedBallot,
+  PsephosError,
+  PsephosErrorCode,
+} from '../../../client/pages.ts'
 import { codeOf } from '../parts/problem.ts'
 import { NO_CHOICE, numbersOf } from './choices.ts'
 import type { Arrival, OwnBallot } from './receipts.ts'
-import { type Casting, currentElection, electionOf, emptyMemory, type Memory, type Visit } from './visit.ts'
+import {
+  type Casting,
+  type CastOutcome,
+  currentElection,
+  electionOf,
+  emptyMemory,
+  type Memory,
+  type Visit,
+} from './visit.ts'
 
 /** How often the page tells the voter that it is still casting the ballot. */
 const PROGRESS_EVERY_MS = 10_000
@@ -58,52 +72,113 @@ interface Caster extends Pick<OwnBallot, 'election' | 'owner'> {
  * ballot.
  */
 export async function castNow(visit: Visit): Promise<void> {
-  const { memory } = visit
+  const { memory, owner } = visit
   if (memory.casting?.kind === 'under-way') return
-  const caster: Caster = { election: electionOf(visit).uuid, owner: visit.owner, memory }
+  const { uuid } = electionOf(visit)
+  await castTogether(visit, [visit], (outcome) => {
+    if (outcome.kind !== 'arrived') {
+      memory.casting = outcome
+      if (visit.memory === memory) visit.replace({ name: 'casting' })
+    } else if (visit.memory === memory || visit.owner === owner) {
+      visit.memory = { ...emptyMemory(), hasJustArrived: outcome.counts }
+      if (visit.guide === undefined) visit.replace({ name: 'done' })
+      else if (outcome.counts) visit.guide.arrived(uuid, outcome.arrival)
+      else void visit.restart()
+    }
+  })
+}
+
+/**
+ * Casts the ballots of one or more papers, shows their progress, and reports each outcome. The device stores
+ * all ballots before it sends the first, so that a page that is closed halfway can finish the rest.
+ */
+export async function castTogether(
+  visit: Visit,
+  papers: readonly Visit[],
+  onOutcome: (outcome: CastOutcome, index: number) => void,
+): Promise<void> {
+  const { owner } = visit
+  const progress = startProgress(visit, papers.length)
+  const ballots = papers.map((paper) => preparedAtLast(paper))
+  const markStored: (() => void)[] = []
+  const allStored = Promise.all(papers.map(() => new Promise<void>((resolve) => markStored.push(resolve))))
+  const cast = async (paper: Visit, index: number): Promise<void> => {
+    const caster: Caster = { election: electionOf(paper).uuid, owner, memory: paper.memory }
+    const options: CastOptions = {
+      leaving: progress.leaving,
+      replaces: caster.memory.replaces ?? null,
+      onProgress: (step) => progress.report(index, step),
+      beforeSending: ({ tracker, opening }) => {
+        caster.memory.sent = tracker
+        if (opening !== undefined) visit.digits?.keep(caster, tracker, opening)
+        keepSent(visit, caster, tracker)
+        markStored[index]!()
+        return allStored
+      },
+    }
+    // A ballot's time limit must not run while another ballot is being encrypted.
+    await Promise.allSettled(ballots)
+    const outcome = await ballots[index]!.then(async (ballot) => {
+      const { tracker, receipt } = await ballot.cast(undefined, options)
+      const { time, counts } = (await visit.voter()).verify(receipt)
+      return arrived(visit, caster, { tracker, receipt, time }, counts)
+    }).catch((error: unknown) => {
+      markStored[index]!()
+      return failed(visit, caster, error)
+    })
+    onOutcome(outcome, index)
+  }
+  await Promise.all(papers.map(cast)).finally(progress.stop)
+}
+
+/** Prepares the ballot once more if the check screen has failed to, for example without a connection. */
+function preparedAtLast(paper: Visit): Promise<PreparedBallot> {
+  const { memory } = paper
+  return prepared(paper).catch((error: unknown) => {
+    memory.prepared = undefined
+    if (paper.memory !== memory) throw error
+    return prepared(paper)
+  })
+}
+
+interface ShownProgress {
+  /** Aborted when the page is hidden. */
+  readonly leaving: AbortSignal
+  report(index: number, progress: CastProgress): void
+  stop(): void
+}
+
+/** Goes to the screen on which the voter waits for `count` ballots, and keeps it up to date. */
+function startProgress(visit: Visit, count: number): ShownProgress {
+  const { memory } = visit
   memory.casting = { kind: 'under-way', step: 'encrypting' }
   if (visit.step.name === 'casting') visit.replace({ name: 'casting' })
   else visit.go({ name: 'casting' })
+  const accepted = new Set<number>()
   let isInLine = false
   const timer = setInterval(
-    () => showProgress(visit, caster, !navigator.onLine ? 'offline' : isInLine ? 'inLine' : 'waiting'),
+    () => showProgress(visit, memory, !navigator.onLine ? 'offline' : isInLine ? 'inLine' : 'waiting'),
     PROGRESS_EVERY_MS,
   )
   const leaving = new AbortController()
   const onHidden = (): unknown => document.hidden && leaving.abort()
   document.addEventListener('visibilitychange', onHidden)
   onHidden()
-  const onProgress = (progress: CastProgress): void => {
-    if (progress.step === 'sent') {
-      if (progress.attempt > 1) return
-      memory.sent = progress.tracker
-      if (progress.opening !== undefined) visit.digits?.keep(caster, progress.tracker, progress.opening)
-      keepSent(visit, caster, progress.tracker)
-    }
-    // One node's word must not send the voter away, because that node may drop the ballot.
-    if (progress.step === 'accepted' && progress.peers < 2) return
-    const step = STEPS[progress.step]
-    if (step === undefined) return
-    isInLine = step === 'inLine'
-    showProgress(visit, caster, step)
-  }
-  try {
-    // The check screen might have failed to prepare the ballot because the device was offline, so try once
-    // more.
-    const ballot = await prepared(visit).catch((error: unknown) => {
-      memory.prepared = undefined
-      if (visit.memory !== memory) throw error
-      return prepared(visit)
-    })
-    const options = { onProgress, leaving: leaving.signal, replaces: memory.replaces ?? null }
-    const { tracker, receipt } = await ballot.cast(undefined, options)
-    const { time, counts } = (await visit.voter()).verify(receipt)
-    arrived(visit, caster, { tracker, receipt, time }, counts)
-  } catch (error) {
-    await failed(visit, caster, error)
-  } finally {
-    clearInterval(timer)
-    document.removeEventListener('visibilitychange', onHidden)
+  return {
+    leaving: leaving.signal,
+    report: (index, progress) => {
+      if (progress.step === 'sent' && progress.attempt > 1) return
+      // One node's word must not send the voter away, because that node may drop the ballot.
+      if (progress.step === 'accepted' && (progress.peers < 2 || accepted.add(index).size < count)) return
+      const step = STEPS[progress.step]
+      if (step === undefined) return
+      isInLine = step === 'inLine'
+      showProgress(visit, memory, step)
+    },
+    stop: () => {
+      clearInterval(timer)
+      document.removeEventListener('visibilitychange', onHidden)
+    },
   }
 }
 
@@ -117,7 +192,7 @@ const STEPS: Readonly<Partial<Record<CastProgress['step'], CastingStep>>> = {
 type CastingStep = Extract<Casting, { readonly kind: 'under-way' }>['step']
 
 /** Shows the progress of the ballot, and announces it to screen readers. */
-function showProgress(visit: Visit, { memory }: Caster, step: CastingStep): void {
+function showProgress(visit: Visit, memory: Memory, step: CastingStep): void {
   if (visit.memory !== memory) return
   memory.casting = { kind: 'under-way', step }
   const text = visit.texts().steps[step]
@@ -130,22 +205,19 @@ function keepSent({ ownBallots }: Visit, { election, owner }: Caster, sent: stri
   ownBallots.keep({ ...ownBallots.of(election, owner), election, owner, sent })
 }
 
-/** Stores the receipt, and clears the voting code and the choices from memory. */
-function arrived(visit: Visit, { election, owner, memory }: Caster, arrival: Arrival, counts: boolean): void {
+/** Stores the receipt. */
+function arrived(visit: Visit, { election, owner }: Caster, arrival: Arrival, counts: boolean): CastOutcome {
   visit.ownBallots.keep({ election, owner, arrived: arrival })
-  if (visit.memory !== memory && visit.owner !== owner) return
-  visit.memory = { ...emptyMemory(), hasJustArrived: counts }
-  if (visit.guide === undefined) visit.replace({ name: 'done' })
-  else if (counts) visit.guide.arrived(election, arrival)
-  else void visit.restart()
+  return { kind: 'arrived', arrival, counts }
 }
 
-async function failed(visit: Visit, caster: Caster, error: unknown): Promise<void> {
+async function failed(visit: Visit, caster: Caster, error: unknown): Promise<CastOutcome> {
   const { election, memory } = caster
   const tracker = memory.sent
-  if (codeOf(error) === 'already-voted' && (await hasEarlierArrived(visit, caster))) return
-  const isRefused = tracker === undefined || REFUSALS.has(codeOf(error))
-  if (isRefused && tracker !== undefined) {
+  const earlier = codeOf(error) === 'already-voted' ? await earlierArrival(visit, caster) : undefined
+  if (earlier !== undefined) return arrived(visit, caster, earlier, true)
+  if (tracker !== undefined) {
+    if (!REFUSALS.has(codeOf(error))) return { kind: 'unknown', error }
     // Look for the ballot despite the refusal, because an earlier attempt to send it may have succeeded.
     const found = await visit
       .voter()
@@ -156,23 +228,21 @@ async function failed(visit: Visit, caster: Caster, error: unknown): Promise<voi
   }
   // Find out whether the election has ended, is on hold or was cancelled.
   const ended = codeOf(error) === 'not-open' ? await currentElection(visit, election) : undefined
-  if (visit.memory !== memory) return
   // The next screen tells the voter about this ballot, and does not go on by itself.
   if (codeOf(error) === 'other-ballot')
     Object.assign(memory, { standing: 'voted', replaces: (error as PsephosError).tracker })
-  memory.casting = isRefused ? { kind: 'refused', error, ended } : { kind: 'unknown', error }
-  visit.replace({ name: 'casting' })
+  return { kind: 'refused', error, ended }
 }
 
-/** Goes on to the check numbers if the ballot that counts is an earlier one of this tab. */
-async function hasEarlierArrived(visit: Visit, caster: Caster): Promise<boolean> {
-  const { election, owner, memory } = caster
-  if (visit.digits === undefined) return false
+/** Returns the ballot that counts if it is an earlier one of this tab, whose check numbers are due. */
+async function earlierArrival(
+  visit: Visit,
+  { election, owner, memory }: Caster,
+): Promise<Arrival | undefined> {
+  if (visit.digits === undefined) return undefined
   const status = await visit
     .voter()
     .then((voter) => voter.ballotOf({ election, credential: memory.typed }))
     .catch(() => undefined)
-  const arrival = status && visit.digits.claim(status, owner)
-  if (arrival !== undefined) arrived(visit, caster, arrival, true)
-  return arrival !== undefined
+  return status && visit.digits.claim(status, owner)
 }

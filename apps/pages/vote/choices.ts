@@ -40,6 +40,13 @@ export function excessOf({ min, max }: Question, { answers, isBlank }: Choice): 
   return chosen > max ? { kind: 'too-many', chosen } : undefined
 }
 
+/** Returns the index of the first question whose choice is not allowed, or -1. */
+export function firstUnfinished(questions: readonly Question[], choices: readonly Choice[]): number {
+  return questions.findIndex(
+    (question, index) => excessOf(question, choices[index] ?? NO_CHOICE) !== undefined,
+  )
+}
+
 /**
  * Encodes a choice for a ballot as a 0 or 1 for each answer. If the question allows a blank vote, an extra 0
  * or 1 at the start says whether the vote is blank.

@@ -10,7 +10,7 @@ import { laterPart } from '../parts/opening.ts'
 import { codeOf } from '../parts/problem.ts'
 import { writeTime } from '../parts/times.ts'
 import { castNow } from './casting.ts'
-import { excessOf, NO_CHOICE } from './choices.ts'
+import { firstUnfinished } from './choices.ts'
 import { removesKey } from './enrolment/needed.ts'
 import { findSent, onlyElection, readElection } from './reading.ts'
 import { castingScreen } from './screens/casting.ts'
@@ -52,7 +52,7 @@ export function createVisit(dependencies: Dependencies): Visit {
     ...(visit.enrolment && { hasKeys: true }),
   })
   const show = (wanted: Step): void => {
-    const step = possibleStep(visit, wanted)
+    const step = visit.guide?.possible(wanted) ?? possibleStep(visit, wanted)
     visit.step = step
     if (step !== wanted) history.replaceState(entryOf(step), '')
     frame.show(() => visit.guide?.draw(step, () => draw(visit, step)) ?? draw(visit, step))
@@ -61,6 +61,7 @@ export function createVisit(dependencies: Dependencies): Visit {
   const visit: Visit = {
     ...dependencies,
     texts: () => ({ ...dependencies.texts(), ...visit.notices?.wording() }),
+    usualTexts: dependencies.texts,
     time: (at) => writeTime(dependencies.language(), at),
     step: START,
     isBegun: false,
@@ -92,7 +93,7 @@ export function createVisit(dependencies: Dependencies): Visit {
     else void visit.restore()
   })
   addEventListener('online', () => {
-    if (visit.memory.casting?.kind === 'unknown') void castNow(visit)
+    if (visit.memory.casting?.kind === 'unknown') void (visit.guide?.cast() ?? castNow(visit))
   })
   // Redraw when another tab has cast a ballot or removed a receipt. Forget the key if that tab has removed
   // it.
@@ -141,8 +142,9 @@ async function begin(visit: Visit, wanted?: Wanted, step: Step = START): Promise
     if (further !== undefined && further !== uuid) return await begin(visit, further)
     const guide =
       election && further ? await (await loadGuide()).startGuide(visit, further, election) : undefined
-    const hasArrived =
-      uuid !== undefined && (await findSent(visit, voter, uuid)) && hasOwnArrived(visit, uuid)
+    const hasArrived = guide
+      ? await guide.resume(step)
+      : uuid !== undefined && (await findSent(visit, voter, uuid)) && hasOwnArrived(visit, uuid)
     const exchange = election?.uuid === uuid ? undefined : uuid
     const enrolment = election && !guide ? await visit.enrolments?.open(election, exchange) : undefined
     if (visit.step !== opening) return
@@ -194,9 +196,7 @@ function possibleStep(visit: Visit, step: Step): Step {
       return memory.isAdmitted && step.place < election.questions.length ? step : before
     case 'check': {
       if (!memory.isAdmitted) return before
-      const open = election.questions.findIndex(
-        (question, place) => excessOf(question, memory.choices[place] ?? NO_CHOICE) !== undefined,
-      )
+      const open = firstUnfinished(election.questions, memory.choices)
       return open === -1 ? step : { name: 'question', place: open }
     }
   }

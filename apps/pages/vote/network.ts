@@ -2,13 +2,14 @@
  * The client, including all the cryptography. The page loads this module after it has drawn the first screen.
  */
 
-import { doubtsIn, methodOf, parseLetterLink } from '../../../client/index.ts'
+import { doubtsIn, joinReceipts, methodOf, parseLetterLink, splitReceipts } from '../../../client/index.ts'
 import { type Election, type LogInVoter, type OpenOptions, Voter } from '../../../client/pages.ts'
 import { toHex, utf8 } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { createPaperCode, paperCodeText } from '../../../core/election/index.ts'
 import type { Companion } from '../../../core/election/rules/index.ts'
 import { parseGenesis } from '../../../core/ledger/index.ts'
+import { allTranslations } from '../parts/original.ts'
 import { codeOf } from '../parts/problem.ts'
 import { loadTranslations } from '../parts/translations.ts'
 import type { SeriesClient } from './series/state.ts'
@@ -59,26 +60,31 @@ export async function openVoter(
     hasBegunAlone: genesis.ok && genesis.value.validators.length === 1,
     doubtsIn,
     methodOf,
+    joinReceipts,
+    splitReceipts,
     verdicts: async (visit) => (await import('./series/verdict.ts')).loadVerdicts(visit, voter),
     ownerOf: (code) => toHex(sha256(utf8(`psephos/receipt-owner/${plainCode(code)}`))).slice(0, 16),
     paperCode: ({ election, credential, station }) => {
       const random = (length: number): Uint8Array => crypto.getRandomValues(new Uint8Array(length))
       return paperCodeText(createPaperCode(election, station, credential, random))
     },
-    election: async (uuid) => {
-      const election: Election & Companion = await voter.election(uuid)
-      // Skip an exchange's translations. Its texts are never shown, and they would replace the main
-      // election's translations.
-      if (election.exchangeFor !== undefined) return election
-      const description = await loadTranslations(
-        election.description,
-        election.translations,
-        election.telephone,
-      )
-      // For a copy of the election, the client would read the record again before it fetches a file.
-      return Object.assign(election, { description })
+    election: async (uuid) => translated(await voter.election(uuid)),
+    papers: async (letter) => {
+      const found = await voter.papers(letter)
+      for (const { election } of found.papers)
+        Object.assign(await translated(election), { translations: allTranslations() })
+      return found
     },
   }
+}
+
+/** Makes the page use an election's translations. */
+async function translated(election: Election & Companion): Promise<Election> {
+  // Skip an exchange's translations. Its texts are never shown, and they would replace the main election's.
+  if (election.exchangeFor !== undefined) return election
+  const description = await loadTranslations(election.description, election.translations, election.telephone)
+  // For a copy of the election, the client would read the record again before it fetches a file.
+  return Object.assign(election, { description })
 }
 
 async function openStoredVoter({ store, ...options }: OpenOptions): Promise<Voter> {

@@ -28,14 +28,22 @@ const loadAppearance = laterPart(() => import('./appearance/appearance.ts'))
 const loadDigits = laterPart(() => import('./digits/digits.ts'))
 const loadRules = laterPart(() => import('./rules.ts'))
 
-/**
- * Reads an election. Also loads the scripts for its rules, provisions, appearance and special questions.
- * If `uuid` names an exchange, reads the election that the exchange belongs to.
- */
+/** Reads an election and loads its scripts. If `uuid` names an exchange, reads the exchange's election. */
 export async function readElection(visit: Visit, voter: VotersClient, uuid: string): Promise<Election> {
   const named = await voter.election(uuid)
   const election = named.exchangeFor === undefined ? named : await voter.election(named.exchangeFor)
   visit.clockAheadMs = Date.now() - election.time
+  // The first ballot paper of a series may not be one of this voter's.
+  return loadScripts(visit, voter, election, uuid !== election.seriesId)
+}
+
+/** Loads the scripts for an election's rules, provisions, appearance and special questions. */
+export async function loadScripts(
+  visit: Visit,
+  voter: VotersClient,
+  election: Election,
+  needsPictures = true,
+): Promise<Election> {
   const { questions } = election
   const seatsOf = (question: Question): number => voter.methodOf(question)?.settings.seats ?? 1
   if (election.rules !== undefined || questions.some((question) => seatsOf(question) > 1))
@@ -50,8 +58,7 @@ export async function readElection(visit: Visit, voter: VotersClient, uuid: stri
   await Promise.all([addNotices(), addDigits(), addCount(visit, [election])])
   if (election.appearance !== undefined)
     visit.appearance ??= await (await loadAppearance()).loadAppearance(visit, voter)
-  // The first ballot paper of a series may not be one of this voter's.
-  if (takesBallots(election) && uuid !== election.seriesId) visit.appearance?.preload(election)
+  if (takesBallots(election) && needsPictures) visit.appearance?.preload(election)
   if (questions.every(({ kind }) => kind === undefined)) return election
   visit.kinds ??= await (await loadKinds()).openKinds(visit.addTexts, voter.methodOf)
   return Object.assign(election, { questions: questions.map(visit.kinds.allowed) })
@@ -111,14 +118,17 @@ async function withSeriesJoined(
 export async function findSent(visit: Visit, voter: VotersClient, election: string): Promise<boolean> {
   const { ownBallots } = visit
   const own = ownBallots.of(election, visit.owner) ?? ownBallots.of(election, UNKNOWN_OWNER)
-  if (own?.sent === undefined) return false
+  if (own?.sent === undefined || own.sent === own.lost) return false
   const { owner } = own
   visit.frame.show(() => lookingScreen(visit))
   const resumed = await voter
     .resume({ election, tracker: own.sent, timeoutMs: RESUME_MS })
     .catch((error: unknown) => (codeOf(error) === 'other-ballot' ? null : undefined))
   // This ballot can no longer arrive. The start screen says that it has not.
-  if (resumed === null) return false
+  if (resumed === null) {
+    ownBallots.keep({ ...own, lost: own.sent })
+    return false
+  }
   if (resumed !== undefined) {
     const { tracker, receipt } = resumed
     const { counts, time } = voter.verify(receipt)

@@ -29,10 +29,16 @@ export interface OwnBallot {
   readonly arrived?: Arrival | undefined
   /** The tracker of a ballot that was sent, but is not yet known to have arrived. */
   readonly sent?: string | undefined
+  /** Equals `sent` if that ballot can no longer arrive, because another one has taken its place. */
+  readonly lost?: string
   /** Set once the voter has left the screen with the check numbers of the ballot that arrived. */
   readonly isPastDigits?: boolean
   /** Whether the voter said that those numbers match the letter. This answer is never sent. */
   readonly isMatched?: boolean
+  /** If `election` is the id of a series: the uuids of the voter's ballot papers. */
+  readonly papers?: readonly string[]
+  /** With `papers`: the number of papers that had no roll yet. */
+  readonly unready?: number
 }
 
 /**
@@ -104,12 +110,19 @@ function isOf(ballot: OwnBallot, election: string, owner?: string): boolean {
 }
 
 function isOwnBallot(value: unknown): value is OwnBallot {
-  const { election, owner, arrived, sent } = (value ?? {}) as Partial<Record<keyof OwnBallot, unknown>>
+  const {
+    election,
+    owner,
+    arrived,
+    sent,
+    papers = [],
+  } = (value ?? {}) as Partial<Record<keyof OwnBallot, unknown>>
   const { tracker, receipt, time } = (arrived ?? {}) as Partial<Record<keyof Arrival, unknown>>
   const isArrival = typeof tracker === 'string' && typeof time === 'number' && isTextOrMissing(receipt)
   return (
     typeof election === 'string' &&
-    [owner, sent].every(isTextOrMissing) &&
+    Array.isArray(papers) &&
+    [owner, sent, ...papers].every(isTextOrMissing) &&
     (arrived === undefined || isArrival)
   )
 }

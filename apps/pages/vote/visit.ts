@@ -21,9 +21,15 @@ export type Step =
   | { readonly name: 'start' | 'code' | 'standing' | 'check' | 'casting' | 'done' | 'receipt' }
   /**
    * `isChange` is set if the voter came from the check screen to change this answer. The voter then goes back
-   * to the check screen instead of on to the next question.
+   * to the check screen instead of on to the next question. `paper` is the uuid of the question's ballot
+   * paper, if the vote has several.
    */
-  | { readonly name: 'question'; readonly place: number; readonly isChange?: boolean }
+  | {
+      readonly name: 'question'
+      readonly place: number
+      readonly isChange?: boolean
+      readonly paper?: string
+    }
   | { readonly name: 'enrolment'; readonly view: View }
 
 /**
@@ -39,6 +45,11 @@ export type Casting =
   | { readonly kind: 'unknown'; readonly error: unknown }
   /** `ended` is the election as it was after it refused the ballot as too late. */
   | { readonly kind: 'refused'; readonly error: unknown; readonly ended?: Election | undefined }
+
+/** How an attempt to cast a ballot has ended. */
+export type CastOutcome =
+  | Exclude<Casting, { readonly kind: 'under-way' }>
+  | { readonly kind: 'arrived'; readonly arrival: Arrival; readonly counts: boolean }
 
 /** The voter's input so far, and the results that depend on it. */
 export interface Memory {
@@ -101,6 +112,7 @@ export type VotersClient = Pick<
     readonly hasBegunAlone?: boolean
     /** Returns the hash under which this device stores the ballots of a voting code. */
     ownerOf(code: string): string
+    splitReceipts?(file: string): readonly string[]
   }
 
 /** Draws the rules of the current election. `place` is the index of a question. */
@@ -157,7 +169,7 @@ export interface Digits {
   keep(own: OwnBallot, tracker: string, opening: string): void
   /** If this tab sent the ballot that counts and can still check it, records and returns its arrival. */
   claim(status: VoterStatus, owner: string | undefined): Arrival | undefined
-  /** Returns the screen for the first of these elections in which the voter has a ballot to check. */
+  /** Returns the screen for those of these elections in which the voter has a ballot to check. */
   screen(elections: readonly Election[]): Screen | undefined
   /** Removes this owner's openings and numbers from the tab; without an owner, all of the election. */
   remove(election: string, owner: string | undefined): void
@@ -171,19 +183,30 @@ export interface Guide {
   readonly id: string
   /** Looks up a voting code and goes on, unless the voter has left. Returns the reason for a refusal. */
   admit(code: string, isGone: () => boolean): Promise<Say | undefined>
+  /**
+   * Finishes the ballots that were being sent when the page closed. Returns whether the overview should
+   * appear in place of `step`.
+   */
+  resume(step: Step): Promise<boolean>
+  /** Returns the step to show in place of `step`; undefined if the rules of a single election apply. */
+  possible(step: Step): Step | undefined
+  /** Casts the ballots that the voter has reviewed and that have not arrived. */
+  cast(): Promise<void>
   /** Draws a step. `ordinary` draws it as for a single election. */
   draw(step: Step, ordinary: () => Screen): Screen
   shown(step: Step): void
-  /** Goes on after a ballot has arrived and counts. */
+  /** Goes on after the ballot for a motion has arrived and counts. */
   arrived(election: string, arrival: Arrival): void
   restart(): Promise<void>
   stop(): void
 }
 
-/** A voter's visit to the page. */
+/** A voter's visit to the page. Each of several ballot papers has its own view of it (`series/forms.ts`). */
 export interface Visit {
   readonly language: () => Language
   readonly texts: () => Texts
+  /** Returns the texts without the changes that the election's provisions make. */
+  readonly usualTexts: () => Texts
   readonly common: () => CommonTexts
   /** Adds the texts of a module that the page loads on demand. */
   readonly addTexts: Translation<Texts>['add']
@@ -228,7 +251,7 @@ export interface Visit {
   count?: (election: Election) => Child
   /** Loaded only if the election has return codes. */
   digits?: Digits
-  /** Set while the page shows a series. `election` is then the current ballot paper or motion. */
+  /** Set while the page shows a series. `election` is then its first member, or the current motion. */
   guide?: Guide | undefined
   /** Loads the enrolment module if it is needed. */
   readonly enrolments?: Enrolments | undefined

@@ -1,60 +1,29 @@
-/** Changed plans, several ballot papers and a meeting, on a telephone. Peers answer from the test's chain. */
+/** Changed plans and a meeting, on a telephone. Peers answer from the test's chain. */
 import assert from 'node:assert/strict'
-import type { Browser, Page } from 'playwright-core'
-import { IDLE_MS } from '../../../apps/pages/vote/series/guide.ts'
-import { requireBuild } from '../../e2e/processes.ts'
-import { viewOf } from '../../support/client/certified-peers.ts'
+import type { Page } from 'playwright-core'
 import { aClosedMayor, aFailedCount, countMayor, declareMayor } from '../../support/client/declared.ts'
 import {
   ADA,
   aMeetingWithCodes,
   aVoterOn,
-  aVotingDay,
   BEN,
   COPY,
   CY,
   change,
   correct,
-  including,
   openWithCodes,
   replaceCode,
   SPARE,
 } from '../../support/client/voters-with-codes.ts'
-import { aWebPeer } from '../../support/client/web-peers.ts'
 import { atSecond, RANGE } from '../../support/ledger/changes.ts'
 import { RULED_QUESTIONS } from '../../support/ledger/companions.ts'
 import { releaseAndCount } from '../../support/ledger/endings.ts'
-import {
-  aChain,
-  aChainOfVersion,
-  closeElection,
-  extend,
-  type TestChain,
-} from '../../support/ledger/ledger-builders.ts'
-import { requireChromium, startChromium } from '../chromium.ts'
-import { servePages } from '../results/chain-site.ts'
+import { aChainOfVersion, closeElection, extend } from '../../support/ledger/ledger-builders.ts'
+import { chooseYes, onTestChains, press, sees, start, textOf } from './on-chain.ts'
 import { assertVotersScreen, atHeading } from './screen.ts'
-import { aBrowser } from './stage.ts'
 
 const REASON = 'The reason: The board has decided so'
 const RULES = 'Rules and security of this vote'
-const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name }).click()
-const textOf = (page: Page): Promise<string> => page.locator('main').innerText()
-
-async function sees(page: Page, ...texts: readonly string[]): Promise<void> {
-  for (const text of texts) await page.locator('main').getByText(text).first().waitFor()
-}
-
-async function start(page: Page, typed?: string): Promise<void> {
-  await page.locator('#start').click()
-  if (typed !== undefined) await page.getByLabel('Your voting code').fill(typed)
-  await press(page, 'Continue')
-}
-
-async function chooseYes(page: Page): Promise<void> {
-  await page.getByLabel('Yes').check()
-  await press(page, 'Continue')
-}
 
 async function castYes(page: Page): Promise<void> {
   await chooseYes(page)
@@ -62,35 +31,7 @@ async function castYes(page: Page): Promise<void> {
 }
 
 describe("the voters' page when plans change", () => {
-  let browser: Browser
-  before(async function () {
-    requireChromium(this)
-    requireBuild()
-    browser = await startChromium()
-  })
-  after(() => browser?.close())
-
-  type Open = (link?: string) => Promise<void>
-  async function visiting(
-    visit: (chain: TestChain, page: Page, open: Open) => Promise<void>,
-    chain = aChain(),
-  ): Promise<void> {
-    const peers = await Promise.all(
-      [1, 2].map(() => aWebPeer(chain.networkId, () => viewOf(chain), including(chain))),
-    )
-    const site = await servePages(chain, peers)
-    const { page, complaints } = await aBrowser({ browser })
-    try {
-      await visit(chain, page, async (link) => {
-        await page.goto('about:blank')
-        await page.goto(`${site.origin}/index.html${link === undefined ? '' : `#${link}`}`)
-      })
-      assert.deepEqual(complaints, [])
-    } finally {
-      await page.context().close()
-      await Promise.all([site.close(), ...peers.map((peer) => peer.stop())])
-    }
-  }
+  const visiting = onTestChains()
 
   it('takes back "it counts" after a cancellation, and leads old letters to the copy', () =>
     visiting(async (chain, page, open) => {
@@ -246,43 +187,6 @@ describe("the voters' page when plans change", () => {
       await page.getByRole('radio', { name: 'withdrawn' }).check()
       await press(page, 'Continue')
       await sees(page, 'Check your choices', 'your ballot stays valid')
-    }))
-
-  it("leads through a voter's ballot papers, resumes a skipped one, and forgets the code", () =>
-    visiting(async (chain, page, open) => {
-      const id = aVotingDay(chain)
-      await open(`${id}/${ADA}`)
-      await start(page)
-      await press(page, 'Go to ballot paper 1 of 3')
-      await castYes(page)
-      await sees(page, '2 ballot papers left')
-      await assertVotersScreen(page, 'papers')
-      await press(page, 'Go to ballot paper 2 of 3')
-      await atHeading(page, 'Shall it be built?')
-      await assertVotersScreen(page, 'paper')
-      await press(page, 'Skip')
-      await press(page, 'Go to ballot paper 3 of 3')
-      await castYes(page)
-      await sees(page, 'one ballot paper left', 'has forgotten your voting code')
-      assert.equal(await page.locator('.done').count(), 0)
-      await press(page, 'Vote now')
-      assert.equal(await page.getByLabel('Your voting code').inputValue(), '')
-      await open()
-      await start(page, ADA)
-      await press(page, 'Go to ballot paper 2 of 3')
-      await castYes(page)
-      await atHeading(page, 'You have voted')
-      assert.equal(await page.getByRole('button', { name: 'Save the receipt' }).count(), 3)
-      await assertVotersScreen(page, 'all-papers')
-      const stored = await page.evaluate(() => JSON.stringify([localStorage, sessionStorage, history.state]))
-      assert.ok(!stored.includes(ADA))
-      await page.clock.install()
-      await press(page, 'Go to the first page')
-      await start(page, BEN)
-      await sees(page, 'South', '2 ballot papers left')
-      assert.doesNotMatch(await textOf(page), /North|Tracking number|forgotten/)
-      await page.clock.fastForward(IDLE_MS)
-      await sees(page, 'has forgotten your voting code')
     }))
 
   it('follows a meeting to each motion and its verdict, and leaves a motion that is cancelled', () =>

@@ -276,20 +276,15 @@ describe('check numbers', () => {
         assert.doesNotMatch((await inTab(page))!, /opening/)
       }))
 
-    it('shows them after each ballot paper of a series, also after a reload', () =>
+    it('shows those of all ballot papers on one screen, also after a reload', () =>
       voting(async (page, letter) => {
         await enter(page, letter)
-        await page.locator('#next-paper').click()
-        await choose(page, 'No')
-        await press(page, 'Cast my ballot')
-        assert.deepEqual(await numbersOn(page), numbersIn(letter, [['No']]))
-        await press(page, 'Yes')
-        await page.locator('#next-paper').click()
-        await choose(page, 'Baker')
-        await castWithout(page, ENVELOPES)
-        await page.unrouteAll()
-        await enter(page, letter)
-        assert.deepEqual(await numbersOn(page), numbersIn(letter, [['Baker']]))
+        await choose(page, 'No', 'Baker')
+        await press(page, 'Cast my ballots')
+        assert.deepEqual(await numbersOn(page), numbersIn(letter, [['No'], ['Baker']]))
+        await assertVotersScreen(page, 'digits-of-papers')
+        await page.reload()
+        assert.deepEqual(await numbersOn(page), numbersIn(letter, [['No'], ['Baker']]))
         await press(page, 'Yes')
         await page.locator('.done').getByText('You have voted').waitFor()
         assert.doesNotMatch(await textOf(page), CALL)

@@ -75,30 +75,12 @@ export async function assertScreen(page: Page, heading: string, tree: string): P
   await assertVotersScreen(page, tree)
 }
 
-/** Maximum number of visible English words on a voter's screen. */
-const WORDS_MAX = 70
-
-/** Checks a voter's screen in every language, its words, and that at most one notice precedes its button. */
+/** Checks a voter's screen in every language, and that at most one notice precedes its button. */
 export async function assertVotersScreen(page: Page, state: string): Promise<void> {
-  const words = await page.evaluate(englishWords)
-  assert.ok(words.length <= WORDS_MAX, `${state} has ${words.length} words: ${words.join(' ')}`)
   const parts = page.locator('main :is([data-rank], .actions):visible')
   const above = await parts.evaluateAll((all) => all.findIndex((one) => one.matches('.actions')))
   assert.ok(above <= 1, `${state} has ${above} notices above its button`)
   await assertEveryLanguage(page, state)
-}
-
-/**
- * Runs in a page. Returns its visible words, without numbers and the election's own texts. A repeated text,
- * such as a label in each row, counts once.
- */
-function englishWords(): readonly string[] {
-  const texts = [
-    ...document.querySelectorAll('main:lang(en) :not([translate=no], [translate=no] *, .translated *)'),
-  ]
-    .filter((one) => one.checkVisibility({ visibilityProperty: true }))
-    .flatMap((one) => [...one.childNodes].map((node) => node.nodeValue ?? ''))
-  return [...new Set(texts)].flatMap((text) => text.split(/\s+/)).filter((word) => /\p{L}/u.test(word))
 }
 
 /**

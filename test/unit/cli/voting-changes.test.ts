@@ -1,6 +1,8 @@
 /** The voters' commands after changes of plans, and with several ballot papers. */
 import { strict as assert } from 'node:assert'
-import { memberUuid } from '../../../core/ledger/index.ts'
+import { readFileSync } from 'node:fs'
+import { joinReceipts, RECEIPTS_MAX, splitReceipts } from '../../../client/index.ts'
+import { genesisFile, memberUuid } from '../../../core/ledger/index.ts'
 import { withChainCommands } from '../../support/client/chain-commands.ts'
 import {
   ADA,
@@ -13,7 +15,7 @@ import {
   replaceCode,
 } from '../../support/client/voters-with-codes.ts'
 import { aChain, recordOf } from '../../support/ledger/ledger-builders.ts'
-import type { CommandRun } from './command-line.ts'
+import { type CommandRun, runCommand } from './command-line.ts'
 
 function assertRun({ exitCode, stdout, stderr }: CommandRun, expected: number, text: RegExp): void {
   const said = `${stderr} ${stdout}`.replace(/\s+/g, ' ')
@@ -64,6 +66,46 @@ describe("the voters' commands when plans change", () => {
       assertRun(await runAt(person, 'vote', id, ...options), 0, /2 of 2: South.*Still open for you: 1/)
       assert.deepEqual([recordOf(chain, mayor).voted, recordOf(chain, south).voted], [0, 1])
       assertRun(await run('vote', mayor, ...options, '--answers', '[[1,0]]'), 0, /is final/)
+    })
+  })
+
+  it('write one receipt file for all papers, and check each ballot in it', () => {
+    const chain = aChain()
+    const id = aVotingDay(chain)
+    return withChainCommands(chain, async ({ run, runAt, write, path }) => {
+      const file = path('receipt')
+      const typed = ['', '1', 'yes', '', '2', 'yes']
+      const options = ['--credential', write('code', BEN), '--keep', path('kept'), '--receipt', file]
+      assertRun(
+        await runAt({ ask: async () => typed.shift()! }, 'vote', id, ...options),
+        0,
+        /Ballots cast: 2/,
+      )
+      assertRun(await run('receipt', 'check', file), 0, /Mayor.*that counts.*South.*that counts/)
+      change(chain, memberUuid(id, 2), { kind: 'cancel' })
+      assertRun(await run('receipt', 'check', file), 1, /does not count for "South"/)
+
+      const genesis = write('own-genesis', Buffer.from(genesisFile(chain.genesis)).toString())
+      const verify = (text: string): Promise<CommandRun> =>
+        runCommand(['receipt', 'verify', write('copy', text), '--genesis', genesis, '--json'])
+      const text = readFileSync(file, 'utf8')
+      const [first = '', second = ''] = splitReceipts(text)
+      assert.equal(
+        JSON.parse((await verify(JSON.stringify(JSON.parse(text), null, 2))).stdout).receipts.length,
+        2,
+      )
+      const forged = second.replace(memberUuid(id, 2), memberUuid(id, 1))
+      for (const wrong of [
+        '[]',
+        `[${first},]`,
+        `[${text}]`,
+        text.slice(0, -2),
+        joinReceipts([first, forged]),
+      ])
+        assert.notEqual((await verify(wrong)).exitCode, 0)
+      const found = (count: number): number =>
+        splitReceipts(joinReceipts(Array(count).fill('{"psephos":0}'))).length
+      assert.deepEqual([RECEIPTS_MAX, RECEIPTS_MAX + 1].map(found), [RECEIPTS_MAX, 1])
     })
   })
 })

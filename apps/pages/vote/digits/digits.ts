@@ -16,6 +16,9 @@ import { openTabBallots } from './tab.ts'
 /** How long the page asks for check numbers before it tells the voter to call the office. */
 export const DIGITS_WAIT_MS = 30_000
 
+/** Ballots in the same state share a screen. The voter sees the screens in this order. */
+const SCREEN_ORDER = ['asking', 'shown', 'failed', 'lost'] as const
+
 /** Loads the texts about check numbers in the page's language. */
 export async function loadDigits(visit: Visit): Promise<Digits> {
   const texts = await visit.addTexts(TEXTS, loadTexts)
@@ -69,23 +72,28 @@ export async function loadDigits(visit: Visit): Promise<Digits> {
       return arrival
     },
     screen: (elections) => {
-      const election = elections.find(isDue)
-      const own = election && ownIn(election.uuid)
-      if (election === undefined || own?.arrived === undefined) return undefined
-      const { tracker, isEarlier = false } = own.arrived
+      const due = elections.filter(isDue).map((election) => {
+        const own = ownIn(election.uuid)!
+        const { tracker, isEarlier = false } = own.arrived!
+        return { election, own, tracker, isEarlier, outcome: outcomeOf(own, tracker) }
+      })
+      const kind = SCREEN_ORDER.find((one) => due.some(({ outcome }) => outcome.kind === one))
+      const ballots = due.filter(({ outcome }) => outcome.kind === kind)
+      if (ballots.length === 0) return undefined
       const again = (): void => {
-        requests.delete(tracker)
+        for (const { tracker } of ballots) requests.delete(tracker)
         visit.replace({ name: 'done' })
       }
       const leave = (isMatched: boolean): void => {
-        tab.remove(voterOf(own))
-        ownBallots.keep({ ...own, isPastDigits: true, isMatched })
+        for (const { own } of ballots) {
+          tab.remove(voterOf(own))
+          ownBallots.keep({ ...own, isPastDigits: true, isMatched })
+        }
         // The voter may have stayed for long, so the next screen must ask whether the ballot still counts.
         visit.memory.hasJustArrived = false
         visit.replace({ name: 'done' })
       }
-      const outcome = outcomeOf(own, tracker)
-      return digitsScreen(visit, texts, { election, outcome, isEarlier, again, leave })
+      return digitsScreen(visit, texts, { ballots, outcome: ballots[0]!.outcome, again, leave })
     },
     remove: (election, owner) =>
       owner === undefined ? tab.removeAll(`${election}/`) : tab.remove(voterOf({ election, owner })),

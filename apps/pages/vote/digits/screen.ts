@@ -20,11 +20,18 @@ export type DigitsState =
   | { readonly kind: 'failed'; readonly error: unknown }
   | { readonly kind: 'shown'; readonly digits: readonly QuestionDigits[] }
 
-interface Check {
+interface CheckedBallot {
   readonly election: Election
   readonly outcome: DigitsState
   /** Whether the ballot is not the last one that the voter sent. */
   readonly isEarlier: boolean
+}
+
+interface Check {
+  /** One ballot for each paper, in the order of the letter. */
+  readonly ballots: readonly CheckedBallot[]
+  /** Decides which screen appears. */
+  readonly outcome: DigitsState
   /** Asks for the numbers again. */
   readonly again: () => void
   /** Deletes the numbers or the opening, and goes on to the receipt. */
@@ -34,10 +41,14 @@ interface Check {
 /** Shows the check numbers, or says what to do without them. */
 export function digitsScreen(visit: Visit, words: () => Texts, check: Check): Screen {
   const texts = words()
-  const { election, outcome, isEarlier, again, leave } = check
+  const { ballots, outcome, again, leave } = check
+  const hasHeadings = ballots.length > 1 && outcome.kind === 'shown'
   const screen = (title: string, ...body: readonly Child[]): Screen => ({
     title,
-    above: [element('p', { class: 'paper' }, element('strong', {}, foreign(election.name)))],
+    above: ballots.map(
+      ({ election }) =>
+        !hasHeadings && element('p', { class: 'paper' }, element('strong', {}, foreign(election.name))),
+    ),
     body,
   })
   const call = (when: string): HTMLElement => notice('act', joinSentences([when, texts.call]))
@@ -70,9 +81,17 @@ export function digitsScreen(visit: Visit, words: () => Texts, check: Check): Sc
     case 'shown':
       return screen(
         texts.compare,
-        isEarlier && notice('know', texts.earlier),
+        !hasHeadings && ballots[0]!.isEarlier && notice('know', texts.earlier),
         paragraph(texts.how),
-        numbersOf(election, outcome.digits),
+        element(
+          'div',
+          { id: 'digits', class: 'unprinted' },
+          ...ballots.flatMap((ballot) => [
+            hasHeadings && element('h2', {}, foreign(ballot.election.name)),
+            hasHeadings && ballot.isEarlier && strong(texts.earlier),
+            ballot.outcome.kind === 'shown' && numbersOf(ballot.election, ballot.outcome.digits),
+          ]),
+        ),
         strong(texts.match),
         // Both answers look alike, so that habit does not choose one.
         actions(
@@ -94,5 +113,5 @@ function numbersOf({ questions }: Election, all: readonly QuestionDigits[]): HTM
       element('dd', {}, element('ul', { class: 'digits' }, ...numbers)),
     )
   }
-  return element('dl', { id: 'digits', class: 'answers unprinted' }, ...all.map(row))
+  return element('dl', { class: 'answers' }, ...all.map(row))
 }

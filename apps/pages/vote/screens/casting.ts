@@ -45,22 +45,19 @@ export function castingScreen(visit: Visit): Screen {
       body: [lead(errorText(error, visit.common())), actions(replace, keep), details],
     }
   }
-  const why = code === 'not-open' ? tooLate(visit, casting.ended) : [lead(errorText(error, visit.common()))]
-  const isFinal =
-    code === 'not-open' || code === 'code-invalid' || code === 'already-voted' || code === 'board-full'
   const restart = button(texts.toStart, visit.restart, { class: 'secondary' })
   return {
     title: texts.refused,
     body: [
-      ...why,
+      ...whyRefused(visit, error, casting.ended),
       code === 'already-voted' && visit.digits?.reminder(),
-      isFinal ? actions(restart) : actions(again, choices),
+      isFinal(error) ? actions(restart) : actions(again, choices),
       details,
     ],
   }
 }
 
-/** Forgets the refused ballot, and says that the other one counts. In a series, the overview says so. */
+/** Forgets the refused ballot, and says that the other one counts. In a meeting, the overview says so. */
 function keepOther(visit: Visit): unknown {
   if (visit.guide !== undefined) return visit.restart()
   forgetBallot(visit.memory)
@@ -68,7 +65,14 @@ function keepOther(visit: Visit): unknown {
   return visit.replace({ name: 'standing' })
 }
 
-function tooLate(visit: Visit, election: Election | undefined): readonly Child[] {
+/** Whether another attempt would be refused, too. */
+export function isFinal(error: unknown): boolean {
+  return ['not-open', 'code-invalid', 'already-voted', 'board-full'].includes(codeOf(error) ?? '')
+}
+
+/** Explains a refusal. `election` was read after it. */
+export function whyRefused(visit: Visit, error: unknown, election: Election | undefined): readonly Child[] {
+  if (codeOf(error) !== 'not-open') return [lead(errorText(error, visit.common()))]
   const { cancelled, cancelledHelp, refusedClosed, refusedPaper } = visit.texts()
   if (election?.cancelled !== undefined)
     return [lead(cancelled), paragraph(cancelledHelp), reasonLine(visit, election.cancelled.reason)]

@@ -19,39 +19,59 @@ import { actions, folded, paragraph, strong } from './parts.ts'
  * it or to open it as a test. A cheating device thus cannot know which ballots will be tested.
  */
 export function checkScreen(visit: Visit): Screen {
-  const { memory } = visit
   const texts = visit.texts()
-  const { questions } = electionOf(visit)
-  const secrecy = visit.kinds?.secrecy(questions)
-  const skipped = questions.filter((_, place) => isSkipped(memory.choices[place] ?? NO_CHOICE)).length
   return {
     title: texts.checkChoices,
     body: [
       endsSoon(visit),
-      skipped > 0 && paragraph(texts.skipped({ count: skipped })),
-      choicesOf(visit, (place) => changeButton(visit, place)),
-      secrecy && paragraph(secrecy),
-      visit.notices?.minimum(),
-      custodyWarning(visit),
-      isOneBallot(visit) && paragraph(texts.againUntilEnd),
-      strong(memory.standing === 'voted' ? texts.replaces : texts.notYet),
+      ...reviewedChoices(visit),
+      ...secrecyLines(visit),
+      custodyWarning([visit]),
+      ...effectLines(visit),
       actions(button(texts.cast, () => castNow(visit), { id: 'cast' })),
-      deviceTest(visit),
+      deviceTest(visit, [visit]),
       rulesAndSecurity(visit),
     ],
   }
 }
 
+/** Draws the choices with buttons that change them. `prefix` keeps the ids of several papers apart. */
+export function reviewedChoices(visit: Visit, prefix = ''): readonly Child[] {
+  const { choices } = visit.memory
+  const count = electionOf(visit).questions.filter((_, place) =>
+    isSkipped(choices[place] ?? NO_CHOICE),
+  ).length
+  return [
+    count > 0 && paragraph(visit.texts().skipped({ count })),
+    choicesOf(visit, prefix, (place) => changeButton(visit, prefix, place)),
+  ]
+}
+
+/** Says what the count publishes, and how many ballots it needs. */
+export function secrecyLines(visit: Visit): readonly Child[] {
+  const secrecy = visit.kinds?.secrecy(electionOf(visit).questions)
+  return [secrecy && paragraph(secrecy), visit.notices?.minimum()]
+}
+
+/** Says whether the ballot is final, and whether it replaces another. */
+export function effectLines(visit: Visit): readonly Child[] {
+  const texts = visit.texts()
+  return [
+    isOneBallot(visit) && paragraph(texts.againUntilEnd),
+    strong(visit.memory.standing === 'voted' ? texts.replaces : texts.notYet),
+  ]
+}
+
 /** Lists all questions with the voter's choices. */
-function choicesOf(visit: Visit, change: (place: number) => Child = () => undefined): HTMLElement {
+function choicesOf(visit: Visit, prefix = '', change?: (place: number) => Child): HTMLElement {
   const { choices } = visit.memory
   const row = (question: Question, place: number): HTMLElement =>
     element(
       'div',
       {},
-      element('dt', { id: `question-${place + 1}` }, foreign(question.question)),
+      element('dt', { id: `${prefix}question-${place + 1}` }, foreign(question.question)),
       element('dd', {}, ...wordsOf(visit, place, choices[place] ?? NO_CHOICE)),
-      change(place),
+      change?.(place),
     )
   return element('dl', { class: 'answers' }, ...electionOf(visit).questions.map(row))
 }
@@ -72,10 +92,10 @@ function wordsOf(visit: Visit, place: number, choice: Choice): readonly Child[] 
   ]
 }
 
-function changeButton(visit: Visit, place: number): HTMLElement {
-  const id = `change-${place + 1}`
+function changeButton(visit: Visit, prefix: string, place: number): HTMLElement {
+  const id = `${prefix}change-${place + 1}`
   const change = (): void => visit.go({ name: 'question', place, isChange: true })
-  const attributes = { id, class: 'plain', 'aria-labelledby': `${id} question-${place + 1}` }
+  const attributes = { id, class: 'plain', 'aria-labelledby': `${id} ${prefix}question-${place + 1}` }
   return element('dd', {}, button(visit.texts().changeChoice, change, attributes))
 }
 
@@ -83,7 +103,18 @@ function changeButton(visit: Visit, place: number): HTMLElement {
  * Returns the section for testing the device, initially collapsed. The voter can start the test only after
  * the page has shown the ballot's commitment, which binds the device to that ballot.
  */
-function deviceTest(visit: Visit): HTMLElement {
+export function deviceTest(visit: Visit, papers: readonly Visit[]): HTMLElement {
+  const { test, testWhy, testHow } = visit.texts()
+  const parts = papers.map(testParts)
+  if (parts.length === 1)
+    return folded(test, paragraph(testWhy), parts[0]![0], paragraph(testHow), parts[0]![1])
+  const groups = papers.map((paper, index) =>
+    element('fieldset', {}, element('legend', {}, foreign(electionOf(paper).name)), ...parts[index]!),
+  )
+  return folded(test, paragraph(testWhy), paragraph(testHow), ...groups)
+}
+
+function testParts(visit: Visit): readonly [commitment: HTMLElement, opener: HTMLElement] {
   const texts = visit.texts()
   const commitment = element('p', { class: 'exact', dir: 'ltr', translate: 'no' }, texts.testPreparing)
   const open = button(texts.openBallot, () => openBallot(visit), { class: 'secondary', disabled: true })
@@ -96,7 +127,7 @@ function deviceTest(visit: Visit): HTMLElement {
       commitment.textContent = errorText(error, visit.common())
     },
   )
-  return folded(texts.test, paragraph(texts.testWhy), commitment, paragraph(texts.testHow), paragraph(open))
+  return [commitment, paragraph(open)]
 }
 
 async function openBallot(visit: Visit): Promise<void> {

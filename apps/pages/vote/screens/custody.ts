@@ -5,7 +5,7 @@
 import type { CustodyLines } from '../../../../client/custody/index.ts'
 import { joinSentences } from '../../../../client/format/index.ts'
 import { takesBallots } from '../../../../core/ledger/record/status.ts'
-import { element } from '../../parts/element.ts'
+import { type Child, element } from '../../parts/element.ts'
 import { arrangeNotices, notice } from '../../parts/notices.ts'
 import { electionOf, type Visit, type VotersClient } from '../visit.ts'
 import { paragraph } from './parts.ts'
@@ -33,9 +33,9 @@ async function loadCustody(visit: Visit): Promise<() => CustodyLines> {
 }
 
 /** Returns a place for the warning that one party could read the ballots. The network's answer fills it. */
-export function custodyWarning(visit: Visit): HTMLElement {
+export function custodyWarning(papers: readonly Visit[]): HTMLElement {
   const place = element('div')
-  void linesOf(visit).then(({ dangers }) => {
+  void allLinesOf(papers).then(({ dangers }) => {
     if (dangers.length === 0) return
     place.append(notice('act', joinSentences(dangers)))
     if (place.isConnected) arrangeNotices()
@@ -44,23 +44,41 @@ export function custodyWarning(visit: Visit): HTMLElement {
 }
 
 /** Draws "Rules and security of this vote", folded. The frame adds the screen's own background. */
-export function rulesAndSecurity(visit: Visit): HTMLElement {
-  const { rules, againUntilEnd, secret } = visit.texts()
-  const election = electionOf(visit)
+export function rulesAndSecurity(
+  visit: Visit,
+  papers: readonly Visit[] = [visit],
+  rules: readonly Child[] = rulesOf(visit),
+): HTMLElement {
   const custody = element('div')
   const ontoggle = async (): Promise<void> => {
-    const { dangers, facts } = await linesOf(visit)
+    const { dangers, facts } = await allLinesOf(papers)
     custody.replaceChildren(...[...dangers, ...facts].map((line) => paragraph(line)))
   }
   return element(
     'details',
     { id: 'security', class: 'unprinted', ontoggle },
-    element('summary', {}, rules),
+    element('summary', {}, visit.texts().rules),
+    ...rules,
+    custody,
+  )
+}
+
+/** Draws an election's changes of plans, its quorum, and whether voters can vote again. */
+export function rulesOf(visit: Visit): readonly Child[] {
+  const { againUntilEnd, secret } = visit.texts()
+  const election = electionOf(visit)
+  return [
     ...(visit.notices?.changes(election) ?? []),
     visit.rules?.quorum(),
     takesBallots(election) && paragraph(joinSentences([againUntilEnd, secret])),
-    custody,
-  )
+  ]
+}
+
+/** Returns the lines of all papers, each line once. */
+async function allLinesOf(papers: readonly Visit[]): Promise<CustodyLines> {
+  const all = await Promise.all(papers.map(linesOf))
+  const once = (kind: keyof CustodyLines): readonly string[] => [...new Set(all.flatMap((one) => one[kind]))]
+  return { dangers: once('dangers'), facts: once('facts') }
 }
 
 function linesOf(visit: Visit): Promise<CustodyLines> {

@@ -2,16 +2,19 @@
  * The screens on which a voter checks that a ballot has arrived and counts. The voter identifies the ballot
  * by its receipt, its tracking number or the voting code. Each result tells the voter what to do next.
  */
+
+import type { Translations } from '../../../../client/index.ts'
 import type { Standing } from '../../../../client/pages.ts'
 import { isVoid, takesBallots } from '../../../../core/ledger/record/status.ts'
-import { button, type Child, element, form } from '../../parts/element.ts'
+import { button, type Child, element, foreign, form } from '../../parts/element.ts'
 import type { Screen } from '../../parts/frame.ts'
+import { allTranslations, setTranslations } from '../../parts/original.ts'
 import { errorText } from '../../parts/problem.ts'
 import { searchVotes } from '../search.ts'
 import { typoIn, typoText } from '../typing.ts'
 import { isOneBallot, type Say, type Visit } from '../visit.ts'
 import { admit, codeField, codeLabel } from './code.ts'
-import { actions, formScreen, lead, paragraph } from './parts.ts'
+import { actions, formScreen, lead, paragraph, strong } from './parts.ts'
 
 /** An error message, and the field that it belongs to. */
 interface Wrong {
@@ -83,14 +86,28 @@ async function checkReceipt(visit: Visit, text: string): Promise<void> {
   if (text.trim() === '') return refuse((texts) => texts.giveReceipt)
   const { step } = visit
   try {
+    const voter = await visit.voter()
+    const receipts = voter.splitReceipts?.(text) ?? [text]
+    if (receipts.length > 1) {
+      const checked: CheckedPaper[] = []
+      const shown = allTranslations()
+      for (const receipt of receipts) {
+        const standing = await voter.check(receipt)
+        const { name } = await voter.election(standing.election)
+        checked.push({ name, translations: allTranslations(), kind: verdictOf(standing) })
+        setTranslations(shown)
+      }
+      if (visit.step === step) visit.frame.show(() => answers(visit, checked))
+      return
+    }
     // A tracking number that was copied from paper may contain spaces.
     const tracker = text.replace(/\s/g, '')
     const standing = /^[A-Za-z0-9+/]{43}=?$/.test(tracker)
-      ? await searchVotes(visit, async (voter, election) => {
+      ? await searchVotes(visit, async (_, election) => {
           const found = await voter.find({ election, tracker })
           return found.isOnBoard ? found : undefined
         })
-      : await (await visit.voter()).check(text)
+      : await voter.check(receipts[0]!)
     if (visit.step === step) visit.frame.show(() => answer(visit, verdictOf(standing)))
   } catch (error) {
     if (visit.step === step) refuse(() => errorText(error, visit.common()))
@@ -138,6 +155,37 @@ export function verdictOf(standing: Standing | undefined): Verdict {
   if (standing?.isOnBoard !== true) return 'missing'
   if (standing.isSealed) return 'sealed'
   return standing.counts ? 'counts' : 'replaced'
+}
+
+interface CheckedPaper {
+  readonly name: string
+  readonly translations: Translations
+  readonly kind: Verdict
+}
+
+/** Shows a verdict for each receipt of a file. */
+function answers(visit: Visit, checked: readonly CheckedPaper[]): Screen {
+  const texts = visit.texts()
+  const section = ({ name, translations, kind }: CheckedPaper): HTMLElement =>
+    element(
+      'section',
+      { class: 'paper' },
+      element('h2', {}, foreign(name, { translations })),
+      strong(texts[kind]),
+      kind !== 'counts' && paragraph(texts[`${kind}Help`]),
+      kind === 'replaced' && paragraph(texts.replacedWrong),
+    )
+  return {
+    title: texts.receipt,
+    body: [
+      ...checked.map(section),
+      checked.every(({ kind }) => kind === 'counts') && paragraph(texts.countsHelp),
+      actions(
+        button(texts.checkAnother, () => visit.replace({ name: 'receipt' }), { class: 'secondary' }),
+        button(texts.toStart, visit.restart, { class: 'plain' }),
+      ),
+    ],
+  }
 }
 
 type Answer = Verdict | 'noBallot' | 'codeCounts'

@@ -1,16 +1,35 @@
 /**
- * Leads a voter through a series with one voting code. Each ballot paper or motion uses the ordinary screens.
- * An overview replaces the screen with the receipt. The page loads this folder only for a series.
+ * Leads a voter through a series with one voting code: through all ballot papers at once, or through a
+ * meeting motion by motion. An overview replaces the screen with the receipt. The page loads this folder only
+ * for a series.
  */
-import type { Election } from '../../../../client/pages.ts'
+import type { Election, OwnPaper } from '../../../../client/pages.ts'
 import { isDraft } from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-series.ts'
-import { addCount, findSent } from '../reading.ts'
-import { emptyMemory, type Guide, type Say, type Visit } from '../visit.ts'
+import type { Screen } from '../../parts/frame.ts'
+import { castNow } from '../casting.ts'
+import { addCount } from '../reading.ts'
+import { questionScreen } from '../screens/question.ts'
+import { emptyMemory, type Guide, type Say, type Step, type Visit } from '../visit.ts'
+import { fillIn, formOf, onPaper, possibleStep } from './forms.ts'
 import { follow, steer } from './meeting.ts'
-import { framed, overviewScreen, seriesStart } from './screens.ts'
-import { canVote, type SeriesClient, type Turn, type Way } from './state.ts'
-import { forgetCode, leave, refresh } from './steps.ts'
+import { overviewScreen } from './overview.ts'
+import { translateAs } from './parts.ts'
+import { resume, sendStored } from './resume.ts'
+import { reviewScreen } from './review.ts'
+import { onMotion, seriesStart } from './screens.ts'
+import { castRest, sendingScreen } from './sending.ts'
+import {
+  canVote,
+  isDue,
+  isPending,
+  newTurn,
+  ownCounts,
+  type SeriesClient,
+  type Turn,
+  type Way,
+} from './state.ts'
+import { forgetCode, leave, markArrived, refresh } from './steps.ts'
 
 /** How long the overview of ballot papers keeps the voting code, in case the voter has walked away. */
 export const IDLE_MS: number = 5 * 60_000
@@ -24,18 +43,17 @@ export async function startGuide(visit: Visit, id: string, first: Election): Pro
   return {
     id,
     admit: (code, isGone) => admit(way, code, isGone),
-    draw: (step, ordinary) => {
-      const { turn } = way
-      if (step.name === 'code' || step.name === 'receipt') return ordinary()
-      if (step.name === 'start' || turn === undefined) return seriesStart(way)
-      if (step.name !== 'done') return framed(way, turn, ordinary())
-      const elections = turn.papers?.map(({ election }) => election) ?? []
-      return visit.digits?.screen(elections) ?? overviewScreen(way, turn)
-    },
+    resume: (step) => resume(way, step),
+    possible: (step) => (way.isMeeting ? undefined : possibleStep(way, step)),
+    cast: async () => (way.isMeeting ? castNow(visit) : way.turn && castRest(way, way.turn)),
+    draw: (step, ordinary) => draw(way, step, ordinary),
     shown: (step) => {
       const { turn } = way
       if (turn?.code === undefined) return
       if (way.isMeeting) return steer(way, turn)
+      if (step.name === 'check') turn.isReviewed = true
+      // The voter may now change a choice, and no retry may cast it before the review.
+      if (step.name === 'question') visit.memory.casting = undefined
       if (!['done', 'start', 'code', 'receipt'].includes(step.name)) return
       setTimeout(() => {
         if (visit.step !== step) return
@@ -43,13 +61,10 @@ export async function startGuide(visit: Visit, id: string, first: Election): Pro
         refresh(way, turn)
       }, IDLE_MS)
     },
-    arrived: (uuid, { tracker, time }) => {
-      const { turn } = way
-      if (turn?.papers === undefined) return
-      turn.papers = turn.papers.map(({ election, status }) => {
-        return { election, status: election.uuid === uuid ? { ...status, tracker, time } : status }
-      })
-      leave(way, turn)
+    arrived: (uuid, arrival) => {
+      if (way.turn === undefined) return
+      markArrived(way.turn, uuid, arrival)
+      leave(way, way.turn)
     },
     restart: async () => {
       const { step } = visit
@@ -61,12 +76,26 @@ export async function startGuide(visit: Visit, id: string, first: Election): Pro
   }
 }
 
+function draw(way: Way, step: Step, ordinary: () => Screen): Screen {
+  const { visit, turn } = way
+  const elections = turn?.papers?.map(({ election }) => election) ?? []
+  if (!way.isMeeting && turn !== undefined) translateAs([...elections, way.first])
+  if (step.name === 'code' || step.name === 'receipt') return ordinary()
+  if (step.name === 'start' || turn === undefined) return seriesStart(way)
+  if (step.name === 'done') return visit.digits?.screen(elections) ?? overviewScreen(way, turn)
+  if (way.isMeeting) return onMotion(way, turn, ordinary())
+  if (step.name === 'casting') return sendingScreen(way, turn)
+  if (step.name !== 'question') return reviewScreen(way, turn)
+  const form = formOf(turn, step.paper)!
+  return onPaper(way, turn, form, () => questionScreen(form.view, step))
+}
+
 function stop(way: Way): void {
   way.turn?.ending.abort()
   way.turn = undefined
 }
 
-/** Looks up a voting code and shows its overview, or returns why the code is refused. */
+/** Looks up a voting code and shows its first question or its overview, or returns why it is refused. */
 async function admit(way: Way, code: string, isGone: () => boolean): Promise<Say | undefined> {
   const { visit, voter, isMeeting } = way
   const letter = { series: way.id, credential: code }
@@ -79,19 +108,36 @@ async function admit(way: Way, code: string, isGone: () => boolean): Promise<Say
     return (texts) => (isUnready ? way.texts().unready : texts.notOnRoll)
   }
   if (isGone()) return undefined
+  const owner = voter.ownerOf(code)
+  const { forms = [], wanted } = (owner === visit.owner && way.turn) || {}
   stop(way)
-  visit.owner = voter.ownerOf(code)
-  for (const { election } of found?.papers ?? [])
-    if (await findSent(visit, voter, election.uuid)) found = await voter.papers(letter)
-  await addCount(visit, found?.papers.map(({ election }) => election) ?? [])
+  visit.owner = owner
+  if (await sendStored(way, found?.papers.map(({ election }) => election.uuid) ?? []))
+    found = await voter.papers(letter)
+  const papers = found?.papers ?? []
+  await addCount(
+    visit,
+    papers.map(({ election }) => election),
+  )
   if (isGone()) return undefined
-  for (const { status } of found?.papers ?? []) visit.digits?.claim(status, visit.owner)
-  const ending = new AbortController()
-  const turn: Turn = { code, ending, unready: 0, ...found, passed: new Set(), verdicts: new Map() }
+  for (const { status } of papers) visit.digits?.claim(status, owner)
+  const turn: Turn = { ...newTurn(code), ...found, forms }
   way.turn = turn
+  const hasNews = papers.some((paper) => isNews(way, paper, wanted !== undefined))
+  if (visit.step.name === 'code' && !hasNews && papers.some(wanted ?? isDue)) {
+    await fillIn(way, turn, wanted ?? isDue)
+    return undefined
+  }
   visit.memory = emptyMemory()
   if (isMeeting) void follow(way, turn, code)
-  else if (!turn.papers?.some(canVote)) forgetCode(way, turn)
+  else if (!papers.some(canVote)) forgetCode(way, turn)
   visit.go({ name: 'done' })
   return undefined
+}
+
+/** Whether the voter must see a paper's status before any question. `knowsOwn` excepts own ballots. */
+function isNews(way: Way, paper: OwnPaper, knowsOwn: boolean): boolean {
+  const { tracker, isOnRoll, isStruckOff } = paper.status
+  if (!isOnRoll || isStruckOff || isPending(way, paper)) return true
+  return tracker !== undefined && !(knowsOwn && ownCounts(way, paper))
 }

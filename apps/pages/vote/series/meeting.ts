@@ -4,7 +4,7 @@ import { hasResult, takesBallots } from '../../../../core/ledger/record/status.t
 import { notice } from '../../parts/notices.ts'
 import { codeOf, errorText } from '../../parts/problem.ts'
 import { addCount } from '../reading.ts'
-import { nextPaper, type Turn, type VerdictOf, type Way } from './state.ts'
+import { nextMotion, type Turn, type VerdictOf, type Way } from './state.ts'
 import { enter, forgetCode, leave, refresh } from './steps.ts'
 
 /** Follows the meeting until it ends or the page forgets the voting code. */
@@ -53,7 +53,7 @@ export function steer(way: Way, turn: Turn): void {
   if (visit.step.name === 'casting' && codeOf(casting?.error) === 'other-ballot') return
   const current = turn.papers?.find(({ election }) => election.uuid === visit.election?.uuid)
   if (visit.memory.isAdmitted && current !== undefined && !takesBallots(current.election)) leave(way, turn)
-  const next = nextPaper(turn)
+  const next = nextMotion(turn)
   if (next !== undefined && visit.step.name === 'done') void enter(way, turn, next)
 }
 

@@ -3,14 +3,18 @@ import type { Election, OwnPaper, Voter } from '../../../../client/pages.ts'
 import { takesBallots } from '../../../../core/ledger/record/status.ts'
 import type { Texts } from '../../../locales/compiled/vote-series.ts'
 import type { Child } from '../../parts/element.ts'
-import type { Visit, VotersClient } from '../visit.ts'
+import type { OwnBallot } from '../receipts.ts'
+import type { CastOutcome, Visit, VotersClient } from '../visit.ts'
 
 /** Recounts a tallied election. Resolves to a function that draws its verdict in the page's language. */
 export type VerdictOf = (election: Election) => Promise<() => readonly Child[]>
 
 /** The methods of the client that a series needs. */
 export type SeriesClient = VotersClient &
-  Pick<Voter, 'papers' | 'followMeeting'> & { verdicts(visit: Visit): Promise<VerdictOf> }
+  Pick<Voter, 'papers' | 'followMeeting'> & {
+    verdicts(visit: Visit): Promise<VerdictOf>
+    joinReceipts(receipts: readonly string[]): string
+  }
 
 export interface Way {
   readonly visit: Visit
@@ -25,6 +29,16 @@ export interface Way {
   turn?: Turn | undefined
 }
 
+/** A ballot paper that the voter is filling in. */
+export interface PaperForm {
+  readonly election: Election
+  /** The visit as the ordinary screens see it for this paper, with the paper's own rules and choices. */
+  readonly view: Visit
+  isSkipped: boolean
+  /** How the latest attempt to cast its ballot has ended. */
+  outcome?: CastOutcome | undefined
+}
+
 /** All that belongs to one voter. The next voter on this device gets a new turn. */
 export interface Turn {
   /** The voting code. It is only in memory, and is forgotten as soon as the voter has finished. */
@@ -34,7 +48,15 @@ export interface Turn {
   /** Undefined until the network has answered. */
   papers?: readonly OwnPaper[]
   unready: number
-  /** The elections that the voter has skipped, or to which the page has led the voter in a meeting. */
+  /** The ballot papers that one button will cast. */
+  forms: readonly PaperForm[]
+  /** Whether the voter has reached the review of `forms`. */
+  isReviewed?: boolean
+  /** Selects the papers that the voter asked for when the page had forgotten the code. */
+  wanted?: (paper: OwnPaper) => boolean
+  /** Set if the statuses come from this device's receipts. Ballots from other devices are then unknown. */
+  readonly isRestored?: boolean
+  /** The motions to which the page has led the voter. */
   readonly passed: Set<string>
   readonly verdicts: Map<string, () => readonly Child[]>
   /** The error that keeps the screen from being up to date. */
@@ -54,6 +76,44 @@ export function isDue(paper: OwnPaper): boolean {
   return canVote(paper) && paper.status.tracker === undefined
 }
 
-export function nextPaper({ papers, passed }: Turn): OwnPaper | undefined {
+/** Whether the voter has voted and can do so again. */
+export function canChange(paper: OwnPaper): boolean {
+  return canVote(paper) && !isDue(paper)
+}
+
+/** Returns what this device has stored about the voter's ballots in an election. */
+export function storedBallot({ visit }: Way, { uuid }: Election): OwnBallot | undefined {
+  return visit.ownBallots.of(uuid, visit.owner)
+}
+
+/** Whether the last ballot that this device has sent for a paper is the one that counts. */
+export function ownCounts(way: Way, { election, status }: OwnPaper): boolean {
+  const own = storedBallot(way, election)
+  return status.tracker !== undefined && status.tracker === (own?.sent ?? own?.arrived?.tracker)
+}
+
+/** Whether this device has sent a ballot for a paper, and that ballot has not arrived. */
+export function isPending(way: Way, paper: OwnPaper): boolean {
+  return storedBallot(way, paper.election)?.sent !== undefined && !ownCounts(way, paper)
+}
+
+/** Whether a ballot that this device has sent can still arrive. */
+export function mayArrive(way: Way, paper: OwnPaper): boolean {
+  const own = storedBallot(way, paper.election)
+  return isPending(way, paper) && canVote(paper) && own?.sent !== own?.lost
+}
+
+export function newTurn(code: string | undefined): Turn {
+  return {
+    code,
+    ending: new AbortController(),
+    unready: 0,
+    forms: [],
+    passed: new Set(),
+    verdicts: new Map(),
+  }
+}
+
+export function nextMotion({ papers, passed }: Turn): OwnPaper | undefined {
   return papers?.find((paper) => isDue(paper) && !passed.has(paper.election.uuid))
 }

@@ -1,12 +1,12 @@
 /** Moves a voter between the overview of a series and its ballot papers or motions. */
 import type { OwnPaper } from '../../../../client/pages.ts'
-import { takesBallots } from '../../../../core/ledger/record/status.ts'
 import { readElection } from '../reading.ts'
+import type { Arrival } from '../receipts.ts'
 import { askCustody } from '../screens/custody.ts'
 import { emptyMemory } from '../visit.ts'
-import { nextPaper, type Turn, type Way } from './state.ts'
+import type { Turn, Way } from './state.ts'
 
-/** Shows the first question of a ballot paper, or says that a ballot of the voting code has arrived. */
+/** Shows the first question of a motion, or says that a ballot of the voting code has arrived. */
 export async function enter(way: Way, turn: Turn, { election: { uuid }, status }: OwnPaper): Promise<void> {
   const { visit, voter } = way
   const { step } = visit
@@ -16,26 +16,33 @@ export async function enter(way: Way, turn: Turn, { election: { uuid }, status }
   })
   if (visit.step !== step || turn.code === undefined) return
   if (election === undefined) return visit.frame.redraw()
-  if (!way.isMeeting && !takesBallots(election)) return visit.restart()
   const standing = status.tracker === undefined ? undefined : 'voted'
   turn.trouble = undefined
-  if (way.isMeeting) turn.passed.add(uuid)
+  turn.passed.add(uuid)
   visit.election = election
   visit.memory = { ...emptyMemory(), typed: turn.code, isAdmitted: true, standing, replaces: status.tracker }
   askCustody(visit)
   visit.go(standing === undefined ? { name: 'question', place: 0 } : { name: 'standing' })
 }
 
-/** Leaves a ballot paper for the overview. After the last paper, also forgets the voting code. */
+/** Notes that a ballot has arrived and counts. */
+export function markArrived(turn: Turn, uuid: string, { tracker, time }: Arrival): void {
+  turn.papers &&= turn.papers.map(({ election, status }) => {
+    return { election, status: election.uuid === uuid ? { ...status, tracker, time } : status }
+  })
+}
+
+/** Forgets the voter's choices, and shows the overview. */
 export function leave(way: Way, turn: Turn): void {
   way.visit.memory = emptyMemory()
-  if (!way.isMeeting && nextPaper(turn) === undefined) forgetCode(way, turn)
+  turn.forms = []
   way.visit.replace({ name: 'done' })
 }
 
 export function forgetCode(way: Way, turn: Turn): void {
   if (way.visit.memory.typed === turn.code) way.visit.memory = emptyMemory()
   turn.code = undefined
+  turn.forms = []
   turn.ending.abort()
 }
 

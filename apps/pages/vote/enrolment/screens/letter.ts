@@ -73,7 +73,7 @@ export function letterScreen(state: State, mistake?: () => string): Screen {
         visit.memory.isFromLink ? codeFromLink : codeHint,
         wrong,
       ),
-      custodyWarning(visit),
+      custodyWarning([visit]),
       formActions(visit, state.texts().exchange),
     ),
     rulesAndSecurity(visit),

@@ -176,7 +176,7 @@ function logIn(
     lead(texts.until({ time: until })),
     paragraph(joinSentences([texts.why, texts.usualBrowser])),
     background(texts.whichBrowser, texts.logOut),
-    custodyWarning(visit),
+    custodyWarning([visit]),
     paragraph(texts.provider, ': ', foreign(provider)),
     element('p', { id: 'not-stored', class: 'mistake', hidden: true }, texts.notStored),
     actions(button(texts.logIn, go, { id: 'log-in' })),

@@ -1,0 +1,55 @@
+/** Elements and translations that the screens of a series share. */
+import type { Translations } from '../../../../client/index.ts'
+import type { Election } from '../../../../client/pages.ts'
+import type { Companion } from '../../../../core/election/rules/index.ts'
+import { type Child, element, foreign, present } from '../../parts/element.ts'
+import { setTranslations } from '../../parts/original.ts'
+
+export const PLAIN = { class: 'plain' } as const
+
+/** Makes the page use the translations of these papers. Pass a single paper before drawing its answers. */
+export function translateAs(elections: readonly (Election & Companion)[]): void {
+  const merged = new Map<string, Translations[string]>()
+  for (const { translations = {} } of elections)
+    for (const [language, texts] of Object.entries(translations))
+      merged.set(language, { ...texts, ...merged.get(language) })
+  setTranslations(Object.fromEntries(merged))
+}
+
+/** Draws a section under the name of a ballot paper or motion. */
+export function paperSection({ uuid, name }: Election, ...content: readonly Child[]): HTMLElement {
+  const heading = element('h2', { id: `name-${uuid}` }, foreign(name))
+  return element('section', { id: `paper-${uuid}`, class: 'paper' }, heading, ...content)
+}
+
+/** Returns the attributes of a button that several papers have, so that screen readers tell them apart. */
+export function ofPaper(id: string, { uuid }: Election): Readonly<Record<string, string>> {
+  return { id: `${id}-${uuid}`, 'aria-describedby': `name-${uuid}`, ...PLAIN }
+}
+
+/** Separates the lines that all papers have from each paper's own lines. */
+export function splitShared(papers: readonly (readonly Child[])[]): {
+  readonly shared: readonly Child[]
+  readonly own: readonly (readonly Child[])[]
+} {
+  const all = papers.map(present)
+  const textOf = (line: Node | string): string | null => (typeof line === 'string' ? line : line.textContent)
+  const isShared = (line: Node | string): boolean =>
+    all.every((lines) => lines.some((other) => textOf(other) === textOf(line)))
+  return {
+    shared: all[0]?.filter(isShared) ?? [],
+    own: all.map((lines) => lines.filter((line) => !isShared(line))),
+  }
+}
+
+/** Draws the shared lines once, and the others under the names of their papers. */
+export function sharedFirst(
+  elections: readonly Election[],
+  lines: readonly (readonly Child[])[],
+): readonly Child[] {
+  const { shared, own } = splitShared(lines)
+  const named = own.flatMap((some, index) =>
+    some.length === 0 ? [] : [element('h3', {}, foreign(elections[index]!.name)), ...some],
+  )
+  return [...shared, ...named]
+}

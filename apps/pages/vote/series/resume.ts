@@ -1,0 +1,45 @@
+/** Finishes a voter's ballot papers after a reload, and restores their overview. Needs no voting code. */
+import type { OwnPaper } from '../../../../client/pages.ts'
+import { addCount, findSent } from '../reading.ts'
+import type { Step } from '../visit.ts'
+import { newTurn, storedBallot, type Way } from './state.ts'
+
+/** Resends the stored ballots of these papers. Returns whether there were any. */
+export async function sendStored({ visit, voter }: Way, uuids: readonly string[]): Promise<boolean> {
+  const pending = uuids.filter((uuid) => visit.ownBallots.of(uuid, visit.owner)?.sent !== undefined)
+  await Promise.all(pending.map((uuid) => findSent(visit, voter, uuid)))
+  return pending.length > 0
+}
+
+/** See `Guide.resume`. It shows no overview unless the tab or a link says whose ballots these are. */
+export async function resume(way: Way, step: Step): Promise<boolean> {
+  const { visit } = way
+  const { papers: uuids, unready = 0 } = visit.ownBallots.of(way.id, visit.owner) ?? {}
+  if (uuids === undefined) return false
+  const wasPending = await sendStored(way, uuids)
+  if (visit.owner === undefined || !(wasPending || step.name === 'done')) return false
+  const papers = await Promise.all(uuids.map((uuid) => storedPaper(way, uuid)))
+  await addCount(
+    visit,
+    papers.map(({ election }) => election),
+  )
+  way.turn = { ...newTurn(undefined), papers, unready, isRestored: true }
+  return true
+}
+
+/** Reads a paper or its corrected copy, and the certified status of this device's ballot in it. */
+async function storedPaper(way: Way, uuid: string): Promise<OwnPaper> {
+  const { voter } = way
+  const election = await voter.election(uuid)
+  const { successor, phase, height, time } = election
+  if (successor !== undefined) return storedPaper(way, successor)
+  const status = { election: uuid, phase, height, time, isOnRoll: true, isStruckOff: false }
+  const arrived = storedBallot(way, election)?.arrived
+  if (arrived === undefined) return { election, status }
+  const { tracker, counts, replacedBy, ...standing } = await (arrived.receipt === undefined
+    ? voter.find({ election: uuid, tracker: arrived.tracker })
+    : voter.check(arrived.receipt))
+  const counting = counts ? tracker : replacedBy
+  const isOnRoll = standing.whyInvalid === undefined
+  return { election, status: { ...standing, isOnRoll, ...(counting !== undefined && { tracker: counting }) } }
+}

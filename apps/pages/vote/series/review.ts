@@ -1,0 +1,61 @@
+/** The one review of all ballot papers, with the button that casts them. */
+import { button, type Child, element } from '../../parts/element.ts'
+import type { Screen } from '../../parts/frame.ts'
+import { deviceTest, effectLines, reviewedChoices, secrecyLines } from '../screens/check.ts'
+import { custodyWarning, rulesAndSecurity, rulesOf } from '../screens/custody.ts'
+import { endsSoon } from '../screens/ending.ts'
+import { actions, paragraph } from '../screens/parts.ts'
+import { openForms, questionOf } from './forms.ts'
+import { ofPaper, paperSection, sharedFirst, splitShared, translateAs } from './parts.ts'
+import { castForms } from './sending.ts'
+import { type PaperForm, storedBallot, type Turn, type Way } from './state.ts'
+import { leave } from './steps.ts'
+
+/** Shows the choices on all papers. A sentence that is true of all of them stands once, above the button. */
+export function reviewScreen(way: Way, turn: Turn): Screen {
+  const { visit } = way
+  const texts = way.texts()
+  const forms = openForms(turn)
+  const filled = forms.filter(({ isSkipped }) => !isSkipped)
+  const views = filled.map(({ view }) => view)
+  const notes = splitShared(views.map((view) => [endsSoon(view), ...secrecyLines(view)]))
+  const effects = splitShared(views.map(effectLines))
+  const sections = forms.map((form) => {
+    const { election, view } = form
+    const index = filled.indexOf(form)
+    translateAs([election])
+    if (form.isSkipped) return paperSection(election, ...skippedLines(way, form))
+    const own = [...notes.own[index]!, ...effects.own[index]!]
+    // The frame moves ranked notices, but these must stay under the name of their paper.
+    for (const line of own) if (line instanceof HTMLElement) line.removeAttribute('data-rank')
+    return paperSection(election, ...reviewedChoices(view, `${election.uuid}-`), ...own)
+  })
+  const list = element('div', { class: 'papers' }, ...sections)
+  if (filled.length === 0)
+    return { title: texts.yourPapers, body: [list, actions(button(texts.overview, () => leave(way, turn)))] }
+  const elections = filled.map(({ election }) => election)
+  const { checkChoices, cast } = filled.length === 1 ? visit.texts() : texts
+  translateAs(elections)
+  return {
+    title: checkChoices,
+    body: [
+      list,
+      custodyWarning(views),
+      ...notes.shared,
+      ...effects.shared,
+      actions(button(cast, () => castForms(way, turn, filled), { id: 'cast' })),
+      deviceTest(visit, views),
+      rulesAndSecurity(visit, views, sharedFirst(elections, views.map(rulesOf))),
+    ],
+  }
+}
+
+function skippedLines(way: Way, form: PaperForm): readonly Child[] {
+  const { election, view } = form
+  const texts = way.texts()
+  return [
+    paragraph(texts.skipped({ hasBallot: view.memory.standing === 'voted' })),
+    storedBallot(way, election)?.sent !== undefined && paragraph(texts.unconfirmed),
+    paragraph(button(texts.fillIn, () => way.visit.go(questionOf(form)), ofPaper('vote', election))),
+  ]
+}

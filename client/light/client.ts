@@ -13,7 +13,7 @@
  * because people must decide which chain is the real one.
  */
 import { equalBytes, ok, type Refusal, type Result } from '../../core/base/index.ts'
-import { longestRestMs, NEWEST_VERSION } from '../../core/ledger/index.ts'
+import { longestHeartbeatMs, longestRestMs, NEWEST_VERSION } from '../../core/ledger/index.ts'
 import type { CertifiedHead, PeerName } from '../../network/index.ts'
 import type { ClientError } from '../error.ts'
 import { HEADS_REMEMBERED, MAX_DRIFT_MS, READ_PEERS, SAFE_VALIDATORS, WITNESS_MS } from '../limits.ts'
@@ -51,8 +51,6 @@ export class LightClient {
   readonly #lineage: Lineage
   /** The floor of the checkpoint, or else the genesis. */
   readonly #start: LightHead
-  /** Maximum age of a fresh head: a heartbeat and a round. */
-  readonly #freshMs: number
   /** Verified headers, by block id, with their encoded certificates. The oldest are dropped first. */
   readonly #verified = new Map<string, { readonly whole: SignedHeader; readonly certificate: Uint8Array }>()
   readonly #deviceTime: () => number
@@ -82,8 +80,9 @@ export class LightClient {
     this.#lineage = new Lineage(options, this.#store, peers, dependencies.wallClock)
     this.#deviceTime = dependencies.wallClock ?? dependencies.timeOfDay ?? (() => 0)
     this.#clock = new NetworkClock(dependencies.now ?? (() => performance.now()), this.#deviceTime)
-    this.#freshMs = trust.genesis.parameters.heartbeatMs + trust.genesis.parameters.roundTimeoutMs
-    this.#witnesses = createWitnesses(this.#store, peers, this.#lineage, () => this.#freshFrom())
+    this.#witnesses = createWitnesses(this.#store, peers, this.#lineage, (head) =>
+      this.#isFresh(head, this.#latestTime()),
+    )
   }
 
   /**
@@ -113,16 +112,17 @@ export class LightClient {
    * client keeps waiting for a second one. So a wrong clock or a stalled chain only delays a read.
    */
   waitRules<T>(headOf: (answer: T) => Pick<SignedHead, 'header'>): WaitRules<T> {
-    const from = this.#freshFrom()
+    const time = this.#latestTime()
     return {
-      settles: (answers) => answers.some((answer) => headOf(answer).header.time >= from),
+      settles: (answers) => answers.some((answer) => this.#isFresh(headOf(answer), time)),
       awaitsLate: !this.#clock.isConfirmed(),
     }
   }
 
-  /** Returns the earliest timestamp of a fresh head. */
-  #freshFrom(): number {
-    return this.#latestTime() - this.#freshMs
+  /** Whether a head can still be the newest one at this time, in a network that is awake. */
+  #isFresh({ header }: Pick<SignedHead, 'header'>, time: number): boolean {
+    const { parameters } = this.#options.trust.genesis
+    return time - header.time <= longestHeartbeatMs(parameters, header.version) + parameters.roundTimeoutMs
   }
 
   /** Returns the latest time that any source shows. So the device's clock can only make a head look older. */
@@ -150,7 +150,7 @@ export class LightClient {
     const hasTwo = this.#clock.isConfirmed() && witnesses().length >= READ_PEERS
     if (!hasTwo && !this.hasOwnNode) return undefined
     return (head, peer) =>
-      head.header.time >= time - this.#freshMs &&
+      this.#isFresh(head, time) &&
       head.header.height >= height &&
       (this.isOwnHead(head, peer) || (hasTwo && witnesses().some((other) => other !== peer)))
   }
@@ -162,7 +162,9 @@ export class LightClient {
 
   /** Whether a head comes from that node, and the device's clock agrees with its time. */
   isOwnHead({ header }: SignedHead, peer: PeerName): boolean {
-    const isOnTime = Math.abs(header.time - this.#deviceTime()) <= this.#freshMs
+    const { heartbeatMs, roundTimeoutMs } = this.#options.trust.genesis.parameters
+    const time = this.#deviceTime()
+    const isOnTime = this.#isFresh({ header }, time) && header.time <= time + heartbeatMs + roundTimeoutMs
     return this.hasOwnNode && peer === this.#options.ownNode && isOnTime
   }
 

@@ -65,7 +65,7 @@ export function createWitnesses(
   store: LightStore,
   peers: Pick<Peers, 'leaveOut' | 'doubt' | 'promptly'>,
   requests: Requests,
-  freshFrom: () => number,
+  isFreshHead: (head: SignedHeader) => boolean,
 ): Witnesses {
   /** The first head that was seen at each height. When the map is full, the lowest height is dropped. */
   const seen = new Map<number, Seen>()
@@ -160,7 +160,7 @@ export function createWitnesses(
   const confirms = async (other: Seen, head: SignedHeader): Promise<boolean> => {
     const { height } = head.header
     const detail = `has a block of height ${other.head.header.height} and does not show that of ${height}`
-    const isFresh = head.header.time >= freshFrom()
+    const isFresh = isFreshHead(head)
     const comparison = descends(head, other)
     try {
       const same = await peers.promptly(comparison).catch(async (error: unknown) => {

@@ -95,7 +95,7 @@ describe('looking a voter up', () => {
       return afterFirstScreen({ peers, clockAheadMs }, async ({ voter, vote, chain, requests, sleep }) => {
         replaceCode(chain, vote.election, ADA)
         lag = 1000
-        await sleep(6000)
+        await sleep(11_000)
         assert.equal((await voter.lookUp(vote)).status.whyInvalid, 'replace')
         assert.deepEqual(requests(), TWO)
       })

@@ -39,6 +39,18 @@ describe("a voters' page that a node has served", () => {
     )
   })
 
+  it('asks no second node between two slow heartbeats, but after a missed one', async () => {
+    for (const [ageMs, peers] of [
+      [7000, ['peer-1']],
+      [9500, ['peer-1', 'peer-2']],
+    ] as const) {
+      const { chain, vote } = aLongElection()
+      const { run, asked, sleep } = await aSlowNetwork(chain, { ...served, blockEveryMs: 60_000 })
+      await run((voter) => sleep(ageMs).then(() => voter.election(vote.election)))
+      assert.deepEqual(peersOf({ asked }, 'election'), peers)
+    }
+  })
+
   it("T26 asks a second node if its own node's head is old", async () => {
     const voted = await vote({ ...served, clockAheadMs: 60_000 })
     assert.deepEqual(peersOf(voted, 'election'), ['peer-1', 'peer-2'])

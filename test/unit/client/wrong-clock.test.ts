@@ -73,7 +73,7 @@ describe("T26 a quick node whose old head has the time of the voter's slow clock
       await voter.election(vote.election)
       replaceCode(chain, vote.election, ADA)
       delayMs = 7000
-      await sleep(6000)
+      await sleep(11_000)
       assert.equal((await voter.lookUp(vote)).status.whyInvalid, 'replace')
     })
   })

@@ -25,7 +25,7 @@ function someWitnesses(): { witnesses: Witnesses; store: LightStore; asked: stri
       link: () => assert.fail('the validators never change'),
       retract: () => assert.fail('no peer lies'),
     },
-    () => 0,
+    () => true,
   )
   return { witnesses, store, asked }
 }

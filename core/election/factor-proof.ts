@@ -39,9 +39,6 @@ import { allPiecesIn, type Piece, pieceIn, piecesOf, type Stored } from './mixne
 import { verifySamePower } from './schnorr.ts'
 import type { Election, EncryptedTally, PartialDecryption } from './types.ts'
 
-/** Length of a factor proof: its challenge and its response. */
-export const FACTOR_PROOF_BYTES = 64
-
 type Decrypted = Pick<Election, 'fingerprint'>
 type Factors = PartialDecryption['factors']
 

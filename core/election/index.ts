@@ -92,7 +92,7 @@ export {
   payloadHash,
   setupJson,
 } from './events.ts'
-export { FACTOR_PROOF_BYTES, proveFactors, verifyCheckedFactors, verifyFactors } from './factor-proof.ts'
+export { proveFactors, verifyCheckedFactors, verifyFactors } from './factor-proof.ts'
 export { decodeAnyBallot, encodeAnyBallot, isJsonBallot } from './formats/ballot-bytes.ts'
 export {
   anyBallotCommitment,
@@ -120,7 +120,7 @@ export {
 } from './formats/json.ts'
 export { base64HashShape, base64Shape, hashShape } from './formats/json-values.ts'
 export { anyQuestionsJson, parseAnyQuestions, questionIn } from './formats/questions-json.ts'
-export { MAX_ARCHIVE_BALLOTS } from './limits.ts'
+export { FACTOR_PROOF_BYTES, MAX_ARCHIVE_BALLOTS } from './limits.ts'
 export { logInNonce, MAX_TICKETS, SALT_BYTES, type Ticket } from './log-in.ts'
 export {
   encryptionBytes,

@@ -149,3 +149,6 @@ export const MAX_AUDIT_PLACES = 100
  * counted.
  */
 export const MAX_COMPARISON_LINES = 1000
+
+/** Length of a factor proof: its challenge and its response. */
+export const FACTOR_PROOF_BYTES = 64

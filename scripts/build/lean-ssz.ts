@@ -2,6 +2,9 @@
  * An esbuild plugin that leaves out the parts of `@chainsafe/ssz` that the voters' page never calls. psephos
  * only encodes, decodes and hashes plain values (`core/base/ssz/codec.ts`). The library's tree-backed views,
  * proofs and JSON are methods of the same classes, and a bundler cannot drop a method.
+ *
+ * It also leaves out the hasher in WebAssembly, which saves less time on a voter's few proofs than it takes
+ * to load and start.
  */
 import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -16,6 +19,11 @@ const UNUSED = [
 const METHOD = new RegExp(String.raw`^ {4}(?:${UNUSED}|static named)\(.*\{\n(?: {5}.*\n)* {4}\}\n`, 'gm')
 const VIEW_CLASS = /^ +this\.TreeView(?:DU)? = .*\n/gm
 const CALL = new RegExp(String.raw`\.(?:${UNUSED})\(`)
+/** Only the nodes of tree-backed views are hashed as objects. */
+const WITHOUT_WEBASSEMBLY = `export * from './alloc.js'
+const missing = () => { throw new Error('this page has no trees of SSZ') }
+export { missing as digest64HashObjects, missing as byteArrayIntoHashObject }
+export { missing as byteArrayToHashObject, missing as hashObjectToByteArray }`
 
 export const LEAN_SSZ: Plugin = {
   name: 'lean-ssz',
@@ -29,10 +37,9 @@ export const LEAN_SSZ: Plugin = {
     onLoad({ filter: /@chainsafe[\\/]ssz[\\/]lib[\\/]type[\\/]\w+\.js$/ }, async ({ path }) => ({
       contents: (await readFile(path, 'utf8')).replace(METHOD, '').replace(VIEW_CLASS, ''),
     }))
-    // The hasher then uses its smaller build. SIMD is worth its loading time only on a page that recounts.
-    onLoad({ filter: /[\\/]as-sha256[\\/]lib[\\/]wasmSimdCode\.js$/ }, () => ({
-      contents: 'export const wasmSimdCode = new Uint8Array(0)',
-    }))
+    // These two replace the hasher in WebAssembly by the library's own in JavaScript.
+    onLoad({ filter: /[\\/]hasher[\\/]as-sha256\.js$/ }, () => ({ contents: "export * from './noble.js'" }))
+    onLoad({ filter: /[\\/]as-sha256[\\/]lib[\\/]index\.js$/ }, () => ({ contents: WITHOUT_WEBASSEMBLY }))
     onEnd(({ outputFiles = [] }) => {
       const calls = outputFiles.flatMap(({ text }) => CALL.exec(text) ?? [])
       return {

@@ -35,6 +35,16 @@ const VOTE: Stages = {
     ]),
   ),
 }
+
+/** A site names only web addresses. libp2p would never load, but add its curves and hashes to shared modules. */
+const WITHOUT_LIBP2P: Plugin = {
+  name: 'without-libp2p',
+  setup: ({ onLoad }) => {
+    onLoad({ filter: /[\\/]network[\\/]browser-transport\.ts$/, namespace: 'file' }, () => ({
+      contents: "export function createBrowserTransport() { throw new Error('this page has no libp2p') }",
+    }))
+  },
+}
 const STYLE = 'apps/pages/style.css'
 
 /**
@@ -50,7 +60,7 @@ export async function buildPages(): Promise<readonly string[]> {
 
 async function buildVotersPage(): Promise<Metafile> {
   const entryPoints = { vote: VOTE.first, network: NEXT_STAGE, style: STYLE }
-  const { files, metafile } = await bundle(entryPoints, [fewFiles(VOTE), LEAN_SSZ])
+  const { files, metafile } = await bundle(entryPoints, [WITHOUT_LIBP2P, fewFiles(VOTE), LEAN_SSZ])
   const style = outputOf(metafile, 'style')
   await writePage('index.html', withoutFacades(files, metafile, [VOTE.first, NEXT_STAGE]), {
     title: 'Vote',

@@ -2,7 +2,7 @@
  * The client, including all the cryptography. The page loads this module after it has drawn the first screen.
  */
 
-import { doubtsIn, joinReceipts, methodOf, parseLetterLink, splitReceipts } from '../../../client/index.ts'
+import { joinReceipts, methodOf, parseLetterLink, splitReceipts } from '../../../client/index.ts'
 import { type Election, type LogInVoter, type OpenOptions, Voter } from '../../../client/pages.ts'
 import { toHex, utf8 } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
@@ -31,11 +31,6 @@ export type NetworkClient = SeriesClient &
   LogInVoter &
   Pick<Voter, 'exchanges' | 'prepareExchange'> & {
     /**
-     * The client exposes `doubtsIn` so that `enrolment/` need not import it directly. A direct import would
-     * make the bundler split the client's script into two files.
-     */
-    readonly doubtsIn: typeof doubtsIn
-    /**
      * Makes the code that a voter shows at a polling station in order to vote on paper there. With this code,
      * the voter gives up the credential.
      */
@@ -58,7 +53,6 @@ export async function openVoter(
   return {
     ...voter,
     hasBegunAlone: genesis.ok && genesis.value.validators.length === 1,
-    doubtsIn,
     methodOf,
     joinReceipts,
     splitReceipts,

@@ -18,8 +18,7 @@ import {
   utf8,
 } from '../../base/index.ts'
 import { isUuid } from '../election.ts'
-import { FACTOR_PROOF_BYTES } from '../factor-proof.ts'
-import { MAX_TRUSTEES } from '../limits.ts'
+import { FACTOR_PROOF_BYTES, MAX_TRUSTEES } from '../limits.ts'
 
 const FORMAT = 'psephos-factor-proofs'
 const VERSION = 1

@@ -29,13 +29,13 @@ import {
 } from '../../crypto/index.ts'
 import { decryptionPrefix } from '../decryption.ts'
 import {
-  FACTOR_PROOF_BYTES,
   type FactorStatement,
   factorStatement,
   factorWeights,
   proveStatement,
   verifyFactorSums,
 } from '../factor-proof.ts'
+import { FACTOR_PROOF_BYTES } from '../limits.ts'
 import type { Election } from '../types.ts'
 import { CHALLENGE, DECRYPTION_WORDS, FACTOR, RESPONSE } from './layout.ts'
 import { countOf, type FlatTally } from './rows.ts'

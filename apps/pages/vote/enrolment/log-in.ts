@@ -10,6 +10,7 @@
  * also waits a second before it sends the entry. If a desk then copies the nonce, any token that it gets will
  * be later than the voter's.
  */
+import { doubtsIn } from '../../../../client/index.ts'
 import type { DeskFailure, DeskNotice, HandedIn, PreparedLogIn } from '../../../../client/pages.ts'
 import { askToPersist, type Key, type Keys } from './keys.ts'
 import {
@@ -232,7 +233,7 @@ export async function handIn(state: State, logIn: LogIn): Promise<void> {
       })
     const handed = await client.handIn({ entry, token, desks })
     const answered = { ...key, isSpent: true, isUnanswered: undefined }
-    const doubting = client.doubtsIn(handed, desk).map((one) => new URL(one.desk).host)
+    const doubting = doubtsIn(handed, desk).map((one) => new URL(one.desk).host)
     if (isAccepted(handed, key, doubting)) {
       // If a desk refused the entry, keep this device's earlier keys. That desk might hold the entry for one
       // of them. If a cheating desk backs the same entry, the earlier key could end up on the roll.

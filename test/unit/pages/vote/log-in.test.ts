@@ -6,7 +6,7 @@ import type { Key } from '../../../../apps/pages/vote/enrolment/keys.ts'
 import { askDesks, chooseDesk, handIn, leave } from '../../../../apps/pages/vote/enrolment/log-in.ts'
 import { isEnrolled, keyOf, type State, usableKey } from '../../../../apps/pages/vote/enrolment/state.ts'
 import { handInAt } from '../../../../client/enrolment/desks.ts'
-import { type DeskNotice, doubtsIn, type HandedIn, type LoggedIn } from '../../../../client/index.ts'
+import type { DeskNotice, HandedIn, LoggedIn } from '../../../../client/index.ts'
 import { toHex } from '../../../../core/base/index.ts'
 import { privateKeyOf, keyOf as registrarKeyOf } from '../../../support/basics/parties.ts'
 import {
@@ -99,7 +99,6 @@ describe("the order of desks: the voters' page, if both desks of one registrar i
       } as never
     }
     const state = aState(SITE, {
-      doubtsIn,
       readDesk: async () => OPEN,
       prepareLogIn: async () => ({
         credential: `${way.length}`,
@@ -262,7 +261,6 @@ describe("the receipts of an entry: the voters' page, with two honest desks and 
     site = [...honest.map(({ address }) => address), `${cheat.address}/`]
     const keys = memoryKeys()
     const client = {
-      doubtsIn,
       handIn: ({ desks, ...entry }: LoggedIn & { desks: string[] }) =>
         handInAt(desks, entry, { ...place, registrars: KEYS }),
     }

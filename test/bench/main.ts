@@ -9,19 +9,39 @@ interface Measurement {
   readonly what: string
   /** The options that it takes, with their defaults. 0 means that the measurement chooses the value. */
   readonly options?: Partial<Options>
-  readonly load: () => Promise<{ run(report: Report, options: Options): Promise<void> }>
+  readonly load: () => Promise<{ run(report: Report, options: Options): Promise<unknown> }>
 }
 
 const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
+  visit: {
+    what: 'whole visits with TLS, files and time to read, beside ea5e889f9 and a bare server',
+    options: { rate: 150, seconds: 60, reading: 15, idle: 10 },
+    load: () => import('./visit.ts'),
+  },
+  'visit-own': {
+    what: 'the same without ea5e889f9',
+    options: { rate: 150, seconds: 60, reading: 15, idle: 10 },
+    load: async () => ({ run: (await import('./visit.ts')).runOwn }),
+  },
+  'visit-released': {
+    what: 'only ea5e889f9',
+    options: { rate: 25, seconds: 20, reading: 6, idle: 10 },
+    load: async () => ({ run: (await import('./visit.ts')).runReleased }),
+  },
+  'visit-open': {
+    what: 'the memory of daemons while many voters have the page open',
+    options: { voters: 10_000, rate: 200 },
+    load: async () => ({ run: (await import('./visit.ts')).runOpen }),
+  },
   crowd: {
-    what: "separate voters who make the page's requests, beside 48e3addb and a bare server",
+    what: "the page's questions without TLS and files, beside ea5e889f9 and a bare server",
     options: { rate: 460, seconds: 60 },
     load: () => import('./crowd.ts'),
   },
-  'crowd-tls': {
-    what: 'a twentieth as many voters with TLS and all files, beside a bare server',
-    options: { rate: 460, seconds: 60 },
-    load: async () => ({ run: (await import('./crowd.ts')).runWithTls }),
+  'crowd-trickle': {
+    what: 'the cost of a few voters a second, and the wait of a lone one, beside ea5e889f9',
+    options: { rate: 5, seconds: 20 },
+    load: async () => ({ run: (await import('./crowd.ts')).runTrickle }),
   },
   'crowd-overload': {
     what: 'three times as many voters as in crowd, beside the rate without overload',
@@ -194,7 +214,16 @@ const FAR_APART = 'wan'
 /** Takes names of its own, so `all` leaves it out, too. */
 const GROWTH = 'growth'
 
-const OPTIONS = ['ballots', 'elections', 'validators', 'voters', 'rate', 'seconds'] as const
+const OPTIONS = [
+  'ballots',
+  'elections',
+  'validators',
+  'voters',
+  'rate',
+  'seconds',
+  'reading',
+  'idle',
+] as const
 const OPTION_MAX = 1_000_000
 
 function help(): string {
@@ -260,7 +289,16 @@ if (typeof wanted === 'string') {
 const report = createReport(wanted.isJson)
 // As the daemons do.
 await hashNatively()
-const none: Options = { ballots: 0, elections: 0, validators: 0, voters: 0, rate: 0, seconds: 0 }
+const none: Options = {
+  ballots: 0,
+  elections: 0,
+  validators: 0,
+  voters: 0,
+  rate: 0,
+  seconds: 0,
+  reading: 0,
+  idle: 0,
+}
 for (const name of wanted.names) {
   const { options, load } = MEASUREMENTS[name]!
   await (await load()).run(report, { ...none, ...options, ...wanted.given })

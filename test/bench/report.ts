@@ -13,6 +13,10 @@ export interface Options {
   /** Ballots that are cast each second. */
   readonly rate: number
   readonly seconds: number
+  /** Seconds for which a voter reads each screen. */
+  readonly reading: number
+  /** Seconds for which daemons have no voter before the measurement. */
+  readonly idle: number
 }
 
 /**

@@ -5,7 +5,12 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type AttemptEnd, backOffMs, CastSchedule } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
-import { type BlockHeader, decodeHeader } from '../../../core/ledger/index.ts'
+import {
+  type BlockHeader,
+  DEFAULT_PARAMETERS,
+  decodeHeader,
+  longestHeartbeatMs,
+} from '../../../core/ledger/index.ts'
 import {
   type CastRequest,
   decodeOutcomes,
@@ -16,7 +21,8 @@ import {
   type Protocol,
   webPath,
 } from '../../../network/index.ts'
-import type { Device, Reply } from './device.ts'
+import type { Device } from './device.ts'
+import type { Reply } from './http.ts'
 
 /** A ballot that is ready to be cast. */
 export type ReadyBallot = Omit<CastRequest, 'waitMs'>
@@ -25,6 +31,8 @@ export interface Site {
   readonly networkId: Uint8Array
   /** The web addresses of the nodes. The first one serves the page. */
   readonly nodes: readonly URL[]
+  /** Set if a node is too old to take requests as forms. */
+  readonly isBare?: boolean
 }
 
 /** One voter's page, on a device of its own. */
@@ -34,8 +42,8 @@ export class PageVisit {
   /** The newest height that each node has shown. */
   readonly #newest = new Map<URL, number>()
   readonly #shown = new Set<string>()
-  /** The time of the newest head. */
-  #headAt = 0
+  /** The time until which the newest head needs no second node, with the default genesis file. */
+  #freshUntil = 0
 
   constructor(device: Device, site: Site) {
     this.#device = device
@@ -55,8 +63,9 @@ export class PageVisit {
 
   /** Makes the request of `client/light/witnesses.ts`: the higher node shows its block at the lower height. */
   async compare(node: URL, answer: Buffer): Promise<void> {
-    const { height, time } = headerIn(answer)
-    this.#headAt = Math.max(this.#headAt, time)
+    const { height, time, version } = headerIn(answer)
+    const freshMs = longestHeartbeatMs(DEFAULT_PARAMETERS, version) + DEFAULT_PARAMETERS.roundTimeoutMs
+    this.#freshUntil = Math.max(this.#freshUntil, time + freshMs)
     this.#shown.add(`${node.host} ${height}`)
     const [other] = [...this.#newest].filter(([one]) => one !== node).sort((a, b) => b[1] - a[1])
     this.#newest.set(node, height)
@@ -69,11 +78,17 @@ export class PageVisit {
 
   /** Votes. Returns `final`, or the code of what went wrong. */
   async vote(ballot: ReadyBallot): Promise<string> {
-    const { uuid, credential } = ballot
-    const isAdmitted =
-      (await this.readFrom(1, 'election', encodeUuid(uuid))) &&
-      (await this.readFrom(1, 'voter', encodeVoterRequest({ uuid, credential, wantsOffices: true })))
-    return isAdmitted ? this.cast(ballot) : 'no-peer'
+    return (await this.readElection(ballot)) && (await this.lookUp(ballot)) ? this.cast(ballot) : 'no-peer'
+  }
+
+  /** Makes the request of the first screen. Returns whether an answer came. */
+  readElection({ uuid }: ReadyBallot): Promise<boolean> {
+    return this.readFrom(1, 'election', encodeUuid(uuid))
+  }
+
+  /** Makes the request that follows the voting code. Returns whether an answer came. */
+  lookUp({ uuid, credential }: ReadyBallot): Promise<boolean> {
+    return this.readFrom(1, 'voter', encodeVoterRequest({ uuid, credential, wantsOffices: true }))
   }
 
   /** Reads from this many nodes. Asks further ones if they fail or have an old head. Backs off if all fail. */
@@ -83,7 +98,7 @@ export class PageVisit {
       const readNext = async (): Promise<boolean> =>
         left.length > 0 && ((await this.read(left.shift()!, protocol, request)) || readNext())
       if ((await Promise.all(Array.from({ length: count }, readNext))).includes(true)) {
-        if (count === 1 && this.#headAt < askedAt - FRESH_MS) await readNext()
+        if (count === 1 && this.#freshUntil < askedAt) await readNext()
         return true
       }
       await sleep(backOffMs(pauses, Math.random))
@@ -137,8 +152,6 @@ export class PageVisit {
   }
 }
 
-/** Maximum age of a head for which the page asks no second node, with the default genesis file. */
-const FRESH_MS = 4000
 /** Maximum number of pauses in a read: about the three minutes for which the page waits. */
 const READ_PAUSES_MAX = 13
 

@@ -1,7 +1,16 @@
 /** Votes once in Chromium, and notes what the page asks for. */
+import { createHash, X509Certificate } from 'node:crypto'
+import { readFileSync } from 'node:fs'
 import type { Browser } from 'playwright-core'
+import type { ReadyBallot } from '../../../apps/cli/load/page-visit.ts'
+import { loadTexts } from '../../../apps/locales/compiled/vote.ts'
+import type { Language } from '../../../apps/locales/index.ts'
 import { letterLink } from '../../../client/index.ts'
+import { unwrap } from '../../../core/base/index.ts'
+import { decodeCastRequest } from '../../../network/index.ts'
+import { startChromium } from '../../browser/chromium.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
+import { TLS_FILES } from './devices.ts'
 
 /** A request of the page. `node` is the origin, and `path` has no slash at its beginning. */
 export interface PageRequest {
@@ -11,14 +20,28 @@ export interface PageRequest {
   readonly body: Uint8Array | undefined
 }
 
+/** Starts a Chromium that trusts the servers' key. If it only ignored errors, it would open more connections. */
+export function startTrustingChromium(): Promise<Browser> {
+  const { publicKey } = new X509Certificate(readFileSync(TLS_FILES.certificate))
+  const pin = createHash('sha256').update(publicKey.export({ type: 'spki', format: 'der' }))
+  return startChromium([`--ignore-certificate-errors-spki-list=${pin.digest('base64')}`])
+}
+
+/** Returns the ballot that a page has cast. */
+export function ballotIn(requests: readonly PageRequest[]): ReadyBallot {
+  return unwrap(decodeCastRequest(requests.find(({ path }) => path.includes('/cast/'))!.body!))
+}
+
 /** Follows a letter's link with an empty cache, and votes yes. Returns the requests in their order. */
 export async function requestsOfVote(
   browser: Browser,
   node: URL,
   uuid: string,
   code: string,
+  language: Language = 'en',
 ): Promise<readonly PageRequest[]> {
-  const context = await browser.newContext({ ignoreHTTPSErrors: true, locale: 'en' })
+  const context = await browser.newContext({ locale: language })
+  const texts = await loadTexts(language)
   try {
     const page = await context.newPage()
     page.setDefaultTimeout(MAX_WAIT_MS)
@@ -30,12 +53,12 @@ export async function requestsOfVote(
     })
     await page.goto(letterLink(node.href, uuid, code))
     const press = (name: string): Promise<void> => page.getByRole('button', { name }).click()
-    await press('Start')
-    await press('Continue')
+    await press(texts.start)
+    await press(texts.next)
     await page.locator('main input[name=answer]').first().check()
-    await press('Continue')
-    await press('Cast my ballot')
-    await page.getByRole('heading', { name: 'You have voted' }).waitFor()
+    await press(texts.next)
+    await press(texts.cast)
+    await page.getByRole('heading', { name: texts.done }).waitFor()
     return requests
   } finally {
     await context.close()

@@ -1,31 +1,27 @@
 /** Four daemons that serve the pages, and what crowds of voters cost them. */
-import { readFileSync } from 'node:fs'
 import { appendFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { createSecureContext } from 'node:tls'
 import type { BallotList } from '../../../apps/cli/load/ballot-file.ts'
 import { type Crowd, type CrowdOutcome, readyBallot, runCrowd } from '../../../apps/cli/load/crowd.ts'
-import type { DeviceOptions } from '../../../apps/cli/load/device.ts'
-import type { ReadyBallot } from '../../../apps/cli/load/page-visit.ts'
+import type { ReadyBallot, Site } from '../../../apps/cli/load/page-visit.ts'
 import { ballotsNeeded } from '../../../apps/cli/load/run.ts'
 import { freePorts } from '../../../apps/cli/ports.ts'
-import { electionOf } from '../../../core/ledger/index.ts'
-import { ROOT } from '../../support/source/source-files.ts'
+import { electionOf, NEWEST_VERSION } from '../../../core/ledger/index.ts'
+import { wholeRelease } from '../../support/releases/released.ts'
 import { costsOf, type Daemons, PSEPHOS, withDaemons } from '../daemons.ts'
+import { withKeptNetwork } from '../kept-network.ts'
 import type { MadeNetwork } from '../made-network.ts'
 import { progress } from '../report.ts'
+import { deviceOf, TLS_FILES } from './devices.ts'
 
-export const TLS_FILES: { readonly certificate: string; readonly key: string } = {
-  certificate: join(ROOT, 'test/fixtures/certificates/local.pem'),
-  key: join(ROOT, 'test/fixtures/certificates/local.key'),
-}
+/** The last release, and the newest protocol version that it knows. */
+export const RELEASE = 'ea5e889f9'
+const RELEASED_VERSION = 5
 /** How long voters may wait after the last one has come: as long as the page does. */
 const SETTLE_S = 600
 
 /** Processes that answer voters. */
-export interface Servers {
-  readonly networkId: Uint8Array
-  readonly nodes: readonly URL[]
+export interface Servers extends Site {
   readonly pids: readonly number[]
   /** Returns the next ballots that are not cast yet. */
   readonly take: (count: number) => readonly ReadyBallot[]
@@ -62,11 +58,22 @@ export async function withServedPages<T>(
   return withDaemons(network, withElection, program)
 }
 
-const secureContext = createSecureContext({ ca: readFileSync(TLS_FILES.certificate) })
-
-/** Gives each voter an IP address of its own. */
-export function deviceOf(voter: number): DeviceOptions {
-  return { localAddress: `127.${1 + (voter >> 16)}.${(voter >> 8) & 255}.${voter & 255}`, secureContext }
+/** Runs `use` with four new daemons of this build or of the last release, and with this many ballots. */
+export function onNewDaemons<T>(
+  ballots: number,
+  { build, hasTls = false }: { readonly build: 'own' | 'released'; readonly hasTls?: boolean },
+  use: (servers: Servers, daemons: Daemons) => Promise<T>,
+): Promise<T> {
+  const isBare = build === 'released'
+  const program = build === 'own' ? PSEPHOS : [process.execPath, wholeRelease(RELEASE)]
+  return withKeptNetwork(
+    ballots,
+    (network, all) =>
+      withServedPages(network, all, { hasTls, program }, (servers, daemons) =>
+        use({ ...servers, isBare }, daemons),
+      ),
+    build === 'own' ? NEWEST_VERSION : RELEASED_VERSION,
+  )
 }
 
 /** The outcome of a crowd, and the processor time for one voter: of all servers together, and of this process. */

@@ -2,13 +2,12 @@
 import assert from 'node:assert/strict'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
-import { Device, type Reply } from '../../../apps/cli/load/device.ts'
 import { PageVisit } from '../../../apps/cli/load/page-visit.ts'
 import { letterLink } from '../../../client/index.ts'
-import { toHex, unwrap } from '../../../core/base/index.ts'
+import { toHex } from '../../../core/base/index.ts'
 import { networkIdOf } from '../../../core/ledger/index.ts'
-import { decodeCastRequest } from '../../../network/index.ts'
-import { type PageRequest, requestsOfVote } from '../../bench/crowd/browser.ts'
+import { NotingDevice } from '../../bench/crowd/bare.ts'
+import { ballotIn, type PageRequest, requestsOfVote } from '../../bench/crowd/browser.ts'
 import { HERE } from '../../e2e/processes.ts'
 import { DRAFT } from '../../e2e/town.ts'
 import { startChromium } from '../chromium.ts'
@@ -43,15 +42,6 @@ function distinct(requests: readonly PageRequest[]): readonly (readonly string[]
   return [...firsts]
 }
 
-class NotingDevice extends Device {
-  readonly noted: PageRequest[] = []
-
-  override send(node: URL, path: string, body?: Uint8Array): Promise<Reply> {
-    this.noted.push({ node: node.origin, path, body })
-    return super.send(node, path, body)
-  }
-}
-
 for (const [kind, file] of [
   ['an ordinary election', DRAFT],
   ['an election with provisions', { ...DRAFT, oneBallot: true }],
@@ -82,7 +72,7 @@ for (const [kind, file] of [
         distinct(asked).map(([protocol]) => protocol),
         ['election', 'voter', 'cast'],
       )
-      const ballot = unwrap(decodeCastRequest(asked.find(({ path }) => path.includes('/cast/'))!.body!))
+      const ballot = ballotIn(asked)
       const networkId = networkIdOf(
         new Uint8Array(await (await fetch(`${nodes[0]}genesis.json`)).arrayBuffer()),
       )

@@ -1,0 +1,113 @@
+/**
+ * Voters' whole visits, at a fixed rate (`--rate`). Each voter has an IP address of its own and an empty cache,
+ * makes full handshakes of TLS, loads the files that Chromium has loaded from the same daemons, reads each of
+ * five screens for `--reading` seconds, and casts a prepared yes-or-no ballot. The four daemons run the newest
+ * protocol, and share this machine with the imitated voters. They get no warm-up, and have been idle for
+ * `--idle` seconds. The measured `--seconds` begin when the first voter leaves.
+ *
+ * `visit` measures, in this order:
+ * 1. this build, and a bare HTTP/2 server that gives the same answers. `visit-own` measures only these.
+ * 2. the last release with its own page, at a sixth of the rate. `visit-released` measures only this.
+ *
+ * `visit-open` measures the daemons' memory while `--voters` have the page open.
+ */
+import { availableParallelism } from 'node:os'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { recordAnswers } from './crowd/bare.ts'
+import { requestsOfVote, startTrustingChromium } from './crowd/browser.ts'
+import { onNewDaemons, RELEASE, type Servers } from './crowd/served.ts'
+import {
+  ballotsOf,
+  type MeasuredVisits,
+  measureOpenPages,
+  measureVisits,
+  type OpenPages,
+} from './crowd/visits.ts'
+import { filesIn, type PageFiles, wholeVisit } from './crowd/whole-visit.ts'
+import { type Options, progress, type Report } from './report.ts'
+
+/** The release closes a connection after 10 idle seconds, so a longer reading would change only the duration. */
+const RELEASED_READING_S = 6
+const RELEASED_S = 20
+const BARE = { reading: 1, seconds: 5 } as const
+
+/** Prints `visit.*`. */
+export async function run(report: Report, options: Options): Promise<void> {
+  const own = await runOwn(report, options)
+  const { rate, seconds } = options
+  const old = await runReleased(report, {
+    ...options,
+    rate: Math.ceil(rate / 6),
+    seconds: Math.min(seconds, RELEASED_S),
+  })
+  report('visit.rate', own.rate, 'a second', { against: [RELEASE, old.rate] })
+  report('visit.cpu', own.serversMs, 'ms', { against: [RELEASE, old.serversMs] })
+}
+
+export async function runOwn(report: Report, options: Options): Promise<MeasuredVisits> {
+  const [own, files, withBare] = await withPage(ballotsOf(options), 'own', async (servers, files) => {
+    const withBare = await recordAnswers(servers, (...voter) => wholeVisit(...voter, { files, readingMs: 0 }))
+    await sleep(1000 * options.idle)
+    return [await measureVisits(servers, files, options), files, withBare] as const
+  })
+  reportVisits(report, 'visit', own, options)
+  const bare = await withBare((servers) => measureVisits(servers, files, { ...options, ...BARE }))
+  report('visit.cpu', own.serversMs, 'ms', { against: ['a bare server', bare.serversMs] })
+  return own
+}
+
+export async function runReleased(report: Report, options: Options): Promise<MeasuredVisits> {
+  const load = { ...options, reading: Math.min(options.reading, RELEASED_READING_S) }
+  const old = await withPage(ballotsOf(load), 'released', async (servers, files) => {
+    await sleep(1000 * options.idle)
+    return measureVisits(servers, files, load)
+  })
+  reportVisits(report, 'visit.released', old, load)
+  return old
+}
+
+export async function runOpen(report: Report, { rate, voters }: Options): Promise<void> {
+  const open = await withPage(1, 'own', (servers, files) => measureOpenPages(servers, files, rate, voters))
+  reportMemory(report, 'visit.open', open)
+}
+
+/** Starts daemons with TLS, and votes once in Chromium to learn the files of their page. */
+function withPage<T>(
+  ballots: number,
+  build: 'own' | 'released',
+  use: (servers: Servers, files: PageFiles) => Promise<T>,
+): Promise<T> {
+  return onNewDaemons(ballots + 1, { build, hasTls: true }, async (servers, { network }) => {
+    const browser = await startTrustingChromium()
+    const requests = await requestsOfVote(browser, servers.nodes[0]!, network.uuid, network.code).finally(
+      () => browser.close(),
+    )
+    progress(
+      `Chromium has voted with ${requests.length} requests; the daemons run on Node.js ${process.version}`,
+    )
+    return use(servers, filesIn(requests))
+  })
+}
+
+function reportVisits(report: Report, bench: string, visits: MeasuredVisits, { rate }: Options): void {
+  const { serversMs, votersMs, failed } = visits
+  const share = (ms: number): string =>
+    `${Math.round((ms * visits.rate) / 10 / availableParallelism())}% of the cores`
+  report(`${bench}.rate`, visits.rate, 'a second', { note: `of ${rate} that were due` })
+  report(`${bench}.cpu`, serversMs, 'ms', { note: `for a visit, all four daemons; ${share(serversMs)}` })
+  report(`${bench}.imitation`, votersMs, 'ms', { note: `for an imitated voter; ${share(votersMs)}` })
+  report(`${bench}.p95`, visits.castMs, 'ms', { note: 'from "Cast" to the receipt' })
+  report(`${bench}.opening`, visits.openingMs, 'ms', { note: 'from the arrival to the first screen, p95' })
+  report(`${bench}.connections`, visits.connections, 'a visit')
+  report(`${bench}.requests`, visits.requests, 'a visit', {
+    note: `${Math.round(visits.bytes / 1000)} kB of HTTP`,
+  })
+  reportMemory(report, bench, visits)
+  report(`${bench}.failed`, failed.length, 'voters', { note: [...new Set(failed)].join(', ') })
+}
+
+function reportMemory(report: Report, bench: string, { memory, pages, openConnections }: OpenPages): void {
+  report(`${bench}.memory`, memory, 'MB', {
+    note: `the highest peak of a daemon; ${pages} open pages have ${openConnections} connections`,
+  })
+}

@@ -58,13 +58,17 @@ export const MAX_SMALL_PROOF_BYTES: number = 64 * KIB
  * characters, as Belenios does.
  */
 export const MAX_UUID_BYTES = 64
+/** How long a request over HTTP may wait for its answer to begin. Usual proxies give up after 20 s or more. */
+export const MAX_HOLD_MS = 18_000
 /**
- * How long a node may hold back its answer to `cast` until the ballot is final. With the wait for a place in
- * the pool, the answer still comes within the minute for which nginx waits by default.
+ * How long a node may hold back its answer to `cast` until the ballot is final. With the wait in the web
+ * server's queue, it stays below `MAX_HOLD_MS`.
  */
-export const MAX_CAST_WAIT_MS = 20_000
-/** How long a node holds back its answer to `watch` if nothing changes: less than nginx waits by default. */
-export const WATCH_MS = 50_000
+export const MAX_CAST_WAIT_MS = 12_000
+/** How long a client lets a node hold a `watch`. Nodes of earlier releases use all of this time. */
+export const MAX_WATCH_MS = 50_000
+/** How long a node holds back its answer to `watch` if nothing changes. */
+export const WATCH_MS: number = MAX_HOLD_MS - 500
 /** Maximum number of subjects of one `watch` request: a meeting, and some corrected copies of its motions. */
 export const MAX_WATCHED_SUBJECTS = 16
 /** Maximum number of elections that one answer to `watch` names. */

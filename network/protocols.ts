@@ -125,7 +125,7 @@ export const PROTOCOL_LIMITS: Readonly<Record<Protocol, ProtocolLimits>> = {
   watch: one(WATCH_REQUEST.maxBytes, limits.MAX_WATCHED_VOTER_BYTES, {
     chunks: 4,
     answerBytes: CHANGES.maxBytes + limits.MAX_WATCHED_VOTER_BYTES,
-    idleMs: limits.WATCH_MS + 10_000,
+    idleMs: limits.MAX_WATCH_MS + 10_000,
     streams: 256,
   }),
   // Enough for 64 lines of 128 bytes each. Requests wait for the trustee's thread in queues of their own.

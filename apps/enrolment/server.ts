@@ -9,6 +9,7 @@ import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import type { Readable } from 'node:stream'
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify'
+import { decodeForm, isFormType, maxFormBytes } from '../../network/index.ts'
 import type { Logger } from '../../node/log.ts'
 import {
   guardHttp,
@@ -120,8 +121,7 @@ function defineAddresses(
     const text = `This log-in cannot go on: ${message}. Go back to the page where you began it.\n`
     return isPerson ? reply.type('text/plain; charset=utf-8').send(text) : reply.send(refused.body)
   }
-  // Parse every body as JSON, whatever its content type. The pages label their JSON as plain text, so that
-  // browsers skip the CORS preflight request.
+  // Pages send their JSON in a form. Any other body is JSON itself, whatever its content type.
   app.removeAllContentTypeParsers()
   app.addContentTypeParser('*', jsonParser())
   app.addHook('onRequest', async (_request, reply) => void reply.headers(HEADERS))
@@ -200,7 +200,9 @@ function jsonParser(): (request: FastifyRequest, body: Readable) => Promise<unkn
   const room = new Room(UNFINISHED_BYTES_MAX, UNFINISHED_BYTES_MAX)
   return (request, body) => {
     const held = { host: hostOf(request), end: () => void body.destroy() }
-    return readJson(body, (bytes) => room.take(held, bytes)).finally(() => room.give(held))
+    return readJson(body, isFormType(request.headers['content-type']), (bytes) =>
+      room.take(held, bytes),
+    ).finally(() => room.give(held))
   }
 }
 
@@ -208,22 +210,26 @@ function jsonParser(): (request: FastifyRequest, body: Readable) => Promise<unkn
  * Reads a JSON body into a single buffer, and parses it. A list of chunks would waste memory if the body
  * arrived byte by byte.
  */
-async function readJson(body: Readable, take: (bytes: number) => boolean): Promise<unknown> {
+async function readJson(body: Readable, isForm: boolean, take: (bytes: number) => boolean): Promise<unknown> {
+  const maxBytes = isForm ? maxFormBytes(ENTRY_BYTES_MAX) : ENTRY_BYTES_MAX
   let bytes = Buffer.alloc(0)
   let length = 0
   let taken = 0
   try {
     for await (const part of body.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
       const end = length + part.length
-      if (end > ENTRY_BYTES_MAX) throw new RefusedEntry('malformed', 'the request is malformed or too long')
-      if (end > bytes.length) bytes = Buffer.concat([bytes], Math.min(2 * end, ENTRY_BYTES_MAX))
+      if (end > maxBytes) throw new RefusedEntry('malformed', 'the request is malformed or too long')
+      if (end > bytes.length) bytes = Buffer.concat([bytes], Math.min(2 * end, maxBytes))
       if (end > SMALL_REQUEST_BYTES && bytes.length > taken) {
         if (!take(bytes.length - taken)) throw new RefusedEntry('busy', 'the desk is busy; try again later')
         taken = bytes.length
       }
       length += part.copy(bytes, length)
     }
-    const text = bytes.toString('utf8', 0, length)
+    const json = isForm ? decodeForm(bytes.subarray(0, length)) : bytes.subarray(0, length)
+    if (json === undefined || json.length > ENTRY_BYTES_MAX)
+      throw new RefusedEntry('malformed', 'the request is malformed or too long')
+    const text = new TextDecoder().decode(json)
     if (valuesIn(text) > ENTRY_VALUES_MAX)
       throw new RefusedEntry('malformed', 'the request has too many values')
     return JSON.parse(text)

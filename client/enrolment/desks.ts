@@ -6,8 +6,8 @@
  * - A server can offer a useless log-in to voters who have letters. A prepared link can make the page show a
  *   false refusal.
  */
-import { jsonOf, reasonOf } from '../../core/base/index.ts'
-import { webAddress } from '../../network/index.ts'
+import { jsonOf, reasonOf, utf8 } from '../../core/base/index.ts'
+import { post, webAddress } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import { DESK_ANSWER_BYTES_MAX, DESK_TIMEOUT_MS } from '../limits.ts'
 import { deskAddress } from './address.ts'
@@ -116,14 +116,18 @@ function entryText({ entry, token }: LoggedIn): string {
   throw new PsephosError('answers-invalid', 'this is not an entry that prepareLogIn has made')
 }
 
-/**
- * Sends a GET request, or a POST if there is a body. The body is sent as plain text, so that browsers do not
- * make a CORS preflight request.
- */
+/** Sends a GET request, or posts `body` as a form. A server that knows no forms then gets the bare text. */
 async function ask(desk: string, path: string, body?: string): Promise<Answer> {
+  if (body === undefined) return send(desk, path, {})
+  const answer = await send(desk, path, post(utf8(body)))
+  const isOlder = parseRefusal(answer.json)?.message === 'the body is no JSON'
+  return isOlder ? send(desk, path, { method: 'POST', body }) : answer
+}
+
+async function send(desk: string, path: string, request: RequestInit): Promise<Answer> {
   try {
     const response = await fetch(new URL(path, desk), {
-      ...(body !== undefined && { method: 'POST', body }),
+      ...request,
       credentials: 'omit',
       referrerPolicy: 'no-referrer',
       cache: 'no-store',

@@ -12,11 +12,11 @@ import {
   type Changes,
   decodeChanges,
   encodeWatchRequest,
+  MAX_WATCH_MS,
   MAX_WATCHED_SUBJECTS,
   type PeerName,
   PROTOCOL_LIMITS,
   type VoterRequest,
-  WATCH_MS,
   type WatchScope,
 } from '../../network/index.ts'
 import {
@@ -189,7 +189,8 @@ export class Watch {
     const now = this.#reader.now()
     for (const [peer, lane] of this.#lanes) {
       if (lane.request === undefined && now - lane.askedAt >= pauseMs) void this.#ask(peer, lane)
-      else if (lane.request !== undefined && now - lane.askedAt > WATCH_MS + WATCH_GRACE_MS) this.#fail(peer)
+      else if (lane.request !== undefined && now - lane.askedAt > MAX_WATCH_MS + WATCH_GRACE_MS)
+        this.#fail(peer)
     }
     if (this.#lanes.size < this.#lanesNeeded && now >= this.#searchAt) void this.#search()
   }

@@ -1,20 +1,21 @@
 /**
- * Builds the HTTP requests that browsers send to a node. Each is a POST whose body is the encoded request.
- * The URL is the node's base address followed by the protocol's id. The body has no content type, so a
- * cross-origin request needs no CORS preflight.
+ * Builds the HTTP requests that browsers send to a node. Each is a POST whose body is a form with the encoded
+ * request. The URL is the node's base address followed by the protocol's id.
  *
- * This file imports no code, because a page's first script uses it before the client is loaded.
+ * This file imports little code, because a page's first script uses it before the client is loaded.
  */
 import type { Protocol } from '../types.ts'
+import { encodeForm, FORM_TYPE } from './form.ts'
 
 /** Sends a request to an address, as the platform's `fetch` does. */
 export type Fetch = (address: string, request: RequestInit) => Promise<Response>
 
-/** Returns the `fetch` options for posting an encoded request. */
-export function post(question: Uint8Array): RequestInit {
+/** Returns the `fetch` options for posting an encoded request. An empty request needs no form. */
+export function post(request: Uint8Array, isBare: boolean = request.length === 0): RequestInit {
   return {
     method: 'POST',
-    body: question as BodyInit,
+    body: (isBare ? request : encodeForm(request)) as BodyInit,
+    ...(!isBare && { headers: { 'content-type': FORM_TYPE } }),
     cache: 'no-store',
     credentials: 'omit',
     referrerPolicy: 'no-referrer',

@@ -19,10 +19,12 @@ const TOO_BUSY = 503
  * older release.
  */
 const NOT_FOUND = 404
+const TOO_LONG = 413
 
 /** Creates a transport that reaches the peers at web addresses. */
 export function createHttpTransport(networkId: Uint8Array, send: Fetch = fetch): Transport {
   const known = new Set<string>()
+  const postTo = createPoster(send)
   /**
    * Holds an abort function for each running request. A shared AbortSignal would have so many listeners that
    * Node.js would warn of a leak.
@@ -57,7 +59,11 @@ export function createHttpTransport(networkId: Uint8Array, send: Fetch = fetch):
       const deadline = createDeadline(PROTOCOL_LIMITS[protocol].idleMs, protocol, signal)
       underWay.add(deadline.end)
       try {
-        yield* ask(send, `${peer}${webPath(networkId, protocol)}`, protocol, request, deadline)
+        yield* chunksOf(
+          postTo(peer, webPath(networkId, protocol), request, deadline.signal),
+          protocol,
+          deadline,
+        )
       } finally {
         underWay.delete(deadline.end)
         // Abort the response, in case the caller stopped reading before its end.
@@ -69,18 +75,45 @@ export function createHttpTransport(networkId: Uint8Array, send: Fetch = fetch):
   }
 }
 
-/** Posts a request and yields the chunks of the answer. Throws only NetworkErrors. */
-async function* ask(
+/**
+ * Returns a function that posts a request as a form. A node that knows no forms refuses it, as too long or in
+ * a frame, and then gets the bare request. Only a success of that is remembered, and only until the next
+ * failure, because firewalls refuse bare requests.
+ */
+function createPoster(
   send: Fetch,
-  url: string,
+): (peer: string, path: string, request: Uint8Array, signal: AbortSignal) => Promise<Response> {
+  const older = new Set<string>()
+  // See `ANSWER_TYPE`. Browsers hide most other headers of another site.
+  const readsForms = ({ headers }: Response): boolean => /forms=/.test(headers.get('content-type') ?? '')
+  return async (peer, path, request, signal) => {
+    if (!older.has(peer) && request.length > 0) {
+      const response = await send(peer + path, { ...post(request), signal })
+      if (readsForms(response) || (!response.ok && response.status !== TOO_LONG)) return response
+      response.body?.cancel().catch(() => undefined)
+    }
+    try {
+      const response = await send(peer + path, { ...post(request, true), signal })
+      if (readsForms(response) || (!response.ok && response.status !== TOO_BUSY)) older.delete(peer)
+      else if (response.ok && request.length > 0) older.add(peer)
+      return response
+    } catch (error) {
+      if (!signal.aborted) older.delete(peer)
+      throw error
+    }
+  }
+}
+
+/** Yields the chunks of an answer. Throws only NetworkErrors. */
+async function* chunksOf(
+  answer: Promise<Response>,
   protocol: Protocol,
-  request: Uint8Array,
   deadline: Deadline,
 ): AsyncGenerator<Uint8Array> {
   const limits = PROTOCOL_LIMITS[protocol]
   const { signal } = deadline
   try {
-    const response = await send(url, { ...post(request), signal })
+    const response = await answer
     if (response.status === TOO_BUSY)
       throw new NetworkError(
         'refused',

@@ -22,9 +22,10 @@ export const WAITING_BLOCKS_MEMORY = 4
 export const MIN_WAITING_TRANSACTIONS = 1024
 /**
  * How long a client's transactions wait for a place in the pool. The wait is long because refusing a ballot
- * saves no work: the client resends it, and a resent ballot costs as much as a new one.
+ * saves no work: the client resends it, and a resent ballot costs as much as a new one. It is no longer than
+ * `MAX_CAST_WAIT_MS`, so that proxies wait for the answer.
  */
-export const SUBMISSION_PATIENCE_MS = 20_000
+export const SUBMISSION_PATIENCE_MS = 12_000
 /** How often a node checks for free places in the pool while clients wait: several times per block. */
 export const SUBMISSION_LOOK_MS = 50
 /**

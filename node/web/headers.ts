@@ -59,10 +59,12 @@ export function siteHeaders({ site, address, trustedTypes = [], styles = [] }: H
 
 /**
  * Returns the `cache-control` header of a file. A file with a hash in its name may be cached for a year,
- * because its content never changes.
+ * because its content never changes. `no-transform` keeps proxies from adding their own scripts.
  */
 export function cachingOf(name: string): string {
-  return /-[A-Z0-9]{8}\.\w+$/.test(name) ? `public, max-age=${LONG_S}, immutable` : 'no-cache'
+  return /-[A-Z0-9]{8}\.\w+$/.test(name)
+    ? `public, max-age=${LONG_S}, immutable, no-transform`
+    : 'no-cache, no-transform'
 }
 
 /**

@@ -6,9 +6,11 @@
 
 import { toHex } from '../../core/base/index.ts'
 import {
+  ANSWER_TYPE,
   type Answerer,
   answerBody,
   encodeIds,
+  MAX_HOLD_MS,
   NetworkError,
   PROTOCOL_LIMITS,
   type Protocol,
@@ -21,12 +23,12 @@ import {
   MAX_HELD_BYTES,
   MAX_HELD_HOST_BYTES,
   MAX_SHARED_BYTES,
-  MIN_HELD_PART_BYTES,
   QUESTION_LINES,
   READING_MS,
   RETRY_AFTER_S,
   SHARED_MS,
 } from './limits.ts'
+import { receiveRequest } from './request-body.ts'
 import { type Leave, RequestQueue, Room } from './request-queue.ts'
 import { SharedAnswers } from './shared-answers.ts'
 import type { Asker } from './thread-bridge.ts'
@@ -55,7 +57,7 @@ const LINES: Readonly<Partial<Record<Protocol, LineName>>> = {
   watch: 'watch',
 }
 const ONE_ID_BYTES = encodeIds([new Uint8Array(32)]).length
-const HEADERS = { ...ANSWER_HEADERS, 'content-type': 'application/octet-stream', 'cache-control': 'no-store' }
+const HEADERS = { ...ANSWER_HEADERS, 'content-type': ANSWER_TYPE, 'cache-control': 'no-store, no-transform' }
 /** The client name under which the server asks the node for an answer that all clients will share. */
 const EVERYBODY = 'everybody'
 
@@ -103,14 +105,15 @@ export class Questions {
     const held = { host, end }
     const take = (bytes: number): boolean => !isDisplaced && this.#room.take(held, bytes)
     try {
-      const body = await readBody(call, PROTOCOL_LIMITS[protocol].requestBytes, take)
-      if (body === 'too-long') {
-        call.send(413, HEADERS)
+      const body = await receiveRequest(call, PROTOCOL_LIMITS[protocol].requestBytes, take)
+      if (body === 'too-long' || body === 'malformed') {
+        call.send(body === 'too-long' ? 413 : 400, HEADERS)
         return 'invalid'
       }
-      const isAnswered = body !== 'no-room' && (await this.#answer({ protocol, host, body, call }))
-      if (!isAnswered) refuseBusy(call)
-      return isAnswered ? 'done' : 'busy'
+      if (body === 'no-room') return refuseBusy(call)
+      const answered = this.#answer({ protocol, host, body, call })
+      // The node ends a watch in time by itself. If it is late, a refusal would make its clients poll.
+      return await (protocol === 'watch' ? answered : withinHold(call, answered))
     } catch (error) {
       if (isDisplaced) return 'busy'
       throw error
@@ -132,22 +135,20 @@ export class Questions {
     }
   }
 
-  /**
-   * Sends the answer. Returns false if the queue is too long, or if clients have left too many bytes unread.
-   */
-  async #answer(question: Question): Promise<boolean> {
+  /** Sends the answer, or refuses if the queue is too long or clients have left too many bytes unread. */
+  async #answer(question: Question): Promise<Outcome> {
     const { protocol, host, call } = question
     if (LONG.has(protocol) && !isForOneTransaction(question)) return this.#stream(question)
     const answer = await this.#whole(question)
-    if (answer === undefined || !this.unread.admit(host, answer.length, call)) return false
+    if (answer === undefined || !this.unread.admit(host, answer.length, call)) return refuseBusy(call)
     call.send(200, HEADERS, answer)
-    return true
+    return 'done'
   }
 
-  async #stream({ protocol, host, body, call }: Question): Promise<boolean> {
+  async #stream({ protocol, host, body, call }: Question): Promise<Outcome> {
     const signal = signalOf(call)
     const leave = await this.#lines.long.enter(host, signal, call.abort)
-    if (leave === undefined) return false
+    if (leave === undefined) return refuseBusy(call)
     // Archives get no time limit here, because the node itself enforces a minimum download speed for them
     // (`../peers/archive-answer.ts`).
     const timer = protocol === 'archive' ? undefined : setTimeout(call.abort, READING_MS)
@@ -157,7 +158,7 @@ export class Questions {
       // Ignore failures here, because the node's thread logs them.
       const frames = answerBody(protocol, chunks, { signal, onFailure: () => undefined })
       await call.stream(HEADERS, frames)
-      return true
+      return 'done'
     } finally {
       clearTimeout(timer)
       leave()
@@ -229,31 +230,22 @@ function signalOf(call: HttpCall): AbortSignal {
 }
 
 /** Tells a client to try again later. The client library of psephos then asks another node. */
-export function refuseBusy(call: HttpCall): void {
+export function refuseBusy(call: HttpCall): Outcome {
   call.send(503, { ...HEADERS, 'retry-after': String(RETRY_AFTER_S) })
+  return 'busy'
 }
 
-/** Reads a request's body of at most `maxBytes`, as long as `take` grants memory for it. */
-async function readBody(
-  call: HttpCall,
-  maxBytes: number,
-  take: (bytes: number) => boolean,
-): Promise<Uint8Array | 'too-long' | 'no-room'> {
-  if (Number(call.headers['content-length'] ?? 0) > maxBytes) return 'too-long'
-  return new Promise((resolve, reject) => {
-    const parts: Uint8Array[] = []
-    let length = 0
-    const onData = (part: Uint8Array): void => {
-      length += part.length
-      // Copy the part, because with HTTP/2 it would keep all bytes in memory that were read with it.
-      if (length <= maxBytes && take(Math.max(part.length, MIN_HELD_PART_BYTES)))
-        return void parts.push(new Uint8Array(part))
-      call.body.off('data', onData)
-      parts.length = 0
-      resolve(length > maxBytes ? 'too-long' : 'no-room')
-    }
-    call.body.on('data', onData)
-    call.body.on('end', () => resolve(parts.length === 1 ? parts[0]! : Buffer.concat(parts)))
-    call.onClose(() => call.body.readableEnded || reject(new Error('the client has left')))
-  })
+/** Waits for the work on a call, but refuses the call as busy if its answer has not begun in time. */
+export async function withinHold(call: HttpCall, work: Promise<Outcome>): Promise<Outcome> {
+  let isLate = false
+  const timer = setTimeout(() => {
+    isLate = !call.hasAnswer
+    refuseBusy(call)
+  }, MAX_HOLD_MS)
+  try {
+    const outcome = await work
+    return isLate ? 'busy' : outcome
+  } finally {
+    clearTimeout(timer)
+  }
 }

@@ -8,7 +8,7 @@ import { hostOfIp, WEB_PROTOCOLS, webPath } from '../../network/index.ts'
 import type { Api } from './api/addresses.ts'
 import type { CallConnection, CallHandler, HttpCall } from './connections/call.ts'
 import type { Headers } from './headers.ts'
-import { type Outcome, type Questions, refuseBusy } from './questions.ts'
+import { type Outcome, type Questions, refuseBusy, withinHold } from './questions.ts'
 import { type ReadyFile, sendFile } from './static.ts'
 import { translationsAt } from './translations.ts'
 
@@ -62,7 +62,8 @@ export function createHandler(site: Site): CallHandler {
       protocol === undefined
         ? serveFile(site, path, call)
         : site.questions.serve(protocol, nameOf(site, call), call)
-    answered.then(
+    const limited = kind === 'api' ? withinHold(call, answered) : answered
+    limited.then(
       (outcome) => count(kind, outcome),
       () => {
         call.abort()
@@ -88,10 +89,7 @@ async function serveFile(site: Site, path: string, call: HttpCall): Promise<Outc
   if (found !== undefined && (isRead || found.status !== 200)) {
     // Count the site's own files as 0 unread bytes, because they stay in memory anyway.
     const bytes = found.file === files.get(path || 'index.html') ? 0 : found.file.content.length
-    if (!questions.unread.admit(nameOf(site, call), bytes, call)) {
-      refuseBusy(call)
-      return 'busy'
-    }
+    if (!questions.unread.admit(nameOf(site, call), bytes, call)) return refuseBusy(call)
     sendFile(found.file, call, found.status)
     return found.status === 200 ? 'done' : found.status === 503 ? 'busy' : 'invalid'
   }

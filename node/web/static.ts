@@ -4,8 +4,12 @@
  */
 
 import { gzipSync } from 'node:zlib'
+import { CHECKPOINT_FILE } from '../../client/site.ts'
 import type { HttpCall } from './connections/call.ts'
-import type { SiteFile } from './files.ts'
+import { GENESIS_FILE, type SiteFile } from './files.ts'
+
+/** The files that a client on another site needs before it can ask this node. */
+const OPEN_FILES: readonly string[] = [GENESIS_FILE, CHECKPOINT_FILE]
 
 /** A file with its `gzip` content, for clients that do not accept Brotli. */
 export interface ReadyFile extends SiteFile {
@@ -18,6 +22,9 @@ export function readyFiles(files: ReadonlyMap<string, SiteFile>): ReadonlyMap<st
     let compressed: Uint8Array | undefined
     return {
       ...file,
+      ...(OPEN_FILES.includes(file.name) && {
+        headers: { ...file.headers, 'access-control-allow-origin': '*' },
+      }),
       get gzip() {
         compressed ??= gzipSync(file.content, { level: 9 })
         return compressed.length < file.content.length ? compressed : undefined

@@ -13,8 +13,9 @@ import type { TypeSchemas } from './type-schemas.ts'
 
 /** The description of the tag `Enrolment`. */
 export const ENROLMENT_TEXT: string = `An enrolment desk answers these requests below its own address. Any web
-  page may call them, and the library calls them for you. The desk reads every body as JSON, whatever its
-  content type. Binary values are in hexadecimal, and times are in milliseconds since 1970. A refusal is plain
+  page may call them, and the library calls them for you. A body is JSON of any content type, or JSON in the same
+  form as a request to a node.
+  Binary values are in hexadecimal, and times are in milliseconds since 1970. A refusal is plain
   text if \`Accept\` includes \`text/html\`.`
 
 const MESSAGES = 'client/enrolment/messages.ts'

@@ -139,15 +139,17 @@ function others(): readonly Paths[] {
     route(
       'Clients',
       '/psephos/{network}/{protocol}/{version}',
-      'Sends a binary request, as over libp2p. Use `psephos/client`, which also verifies the answer.',
+      'Sends a binary request, bare or in a form, as the protocol specifies under "Requests over HTTP". ' +
+        'Use `psephos/client`, which also verifies the answer.',
       {
         200: { description: 'The frames of the answer, or of a refusal.', content },
+        400: { description: 'The form is malformed.' },
         404: answer('The node has another network, or does not know this request.', TEXT),
         405: { description: 'The method is not POST.' },
         413: { description: 'The request is too long.' },
         503: BUSY,
       },
-      { requestBody: { content } },
+      { requestBody: { content: { 'multipart/form-data': {}, ...content } } },
     ),
     route(
       'Certificates',

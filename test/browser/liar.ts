@@ -22,13 +22,18 @@ export async function aLiar(address: string, about: RegExp = PROOFS): Promise<Li
     try {
       const body = Buffer.concat(await request.toArray())
       const { method = 'GET', url = '/' } = request
-      const answer = await fetch(new URL(url, address), { method, ...(method === 'POST' && { body }) })
+      const headers = { 'content-type': request.headers['content-type'] ?? '' }
+      const answer = await fetch(new URL(url, address), {
+        method,
+        ...(method === 'POST' && { body, headers }),
+      })
       const bytes = Buffer.from(await answer.arrayBuffer())
       if (about.test(url) && bytes.length > 200) {
         // In the middle of the proof, so that the answer still has its form.
         bytes[bytes.length >> 1]! ^= 1
         lies++
       }
+      response.setHeader('content-type', answer.headers.get('content-type') ?? '')
       response.writeHead(answer.status, { 'access-control-allow-origin': '*' }).end(bytes)
     } catch {
       response.destroy()

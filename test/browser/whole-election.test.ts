@@ -13,6 +13,7 @@ import { DRAFT, skipToClosing } from '../e2e/town.ts'
 import { requireChromium, startChromium } from './chromium.ts'
 import { skippingPages } from './clock.ts'
 import { anHourAgo, openAtPresent } from './past.ts'
+import { postedText } from './posted.ts'
 import { aTownWithLiar } from './town.ts'
 
 /** Words that are nowhere else, so that a choice can be found in what the page sends and stores. */
@@ -144,7 +145,7 @@ function watch(page: Page): { readonly origins: ReadonlySet<string>; text(): str
     const url = request.url()
     // Files that the visitor saves.
     if (!url.startsWith('blob:')) origins.add(new URL(url).origin)
-    texts.push(url, JSON.stringify(request.headers()), request.postDataBuffer()?.toString('latin1') ?? '')
+    texts.push(url, JSON.stringify(request.headers()), postedText(request))
   })
   return { origins, text: () => texts.join('\n') }
 }

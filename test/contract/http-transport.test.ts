@@ -7,7 +7,15 @@ import type { AddressInfo } from 'node:net'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { createHttpTransport } from '../../network/http/transport.ts'
-import { answerBody, NetworkError, PROTOCOL_LIMITS, type Transport, webPath } from '../../network/index.ts'
+import {
+  ANSWER_TYPE,
+  answerBody,
+  decodeForm,
+  NetworkError,
+  PROTOCOL_LIMITS,
+  type Transport,
+  webPath,
+} from '../../network/index.ts'
 import { collect, failsWith } from './transport-suite.ts'
 
 const NETWORK_ID = new Uint8Array(32).fill(3)
@@ -23,7 +31,8 @@ describe('requests over HTTP', () => {
     sockets = new Set()
     server = createServer(async (request, response) => {
       sockets.add(request.socket)
-      const body = Buffer.concat(await request.toArray())
+      const body = decodeForm(Buffer.concat(await request.toArray()))!
+      response.setHeader('content-type', ANSWER_TYPE)
       await respond(body, response, request.url ?? '').catch(() => response.destroy())
     })
     await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))

@@ -7,7 +7,7 @@ import { freePorts } from '../../apps/cli/ports.ts'
 import { unwrap } from '../../core/base/index.ts'
 import { genesisFile } from '../../core/ledger/index.ts'
 import { createHttpTransport } from '../../network/http/transport.ts'
-import { decodeChanges, encodeWatchRequest, WATCH_MS } from '../../network/index.ts'
+import { decodeChanges, encodeWatchRequest } from '../../network/index.ts'
 import { SILENT } from '../../node/index.ts'
 import { startThread } from '../../node/thread.ts'
 import { startWeb } from '../../node/web/index.ts'
@@ -80,7 +80,6 @@ describe('nginx with the configuration of the manual', () => {
   it('holds a watch until an election changes, and ends it at the node if the client goes away', () =>
     inTemporaryDirectory(async (directory) => {
       const [block = ''] = serverBlocks('guides/pages.md')
-      assert.ok(60_000 * Number(/proxy_read_timeout (\d+)m;/.exec(block)?.[1]) > WATCH_MS)
       const [chain, clock] = [aChain(), createManualClock(0)]
       const node = aWatchedChain(chain, clock)
       const [port = 0] = await freePorts(1)

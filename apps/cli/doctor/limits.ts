@@ -12,3 +12,6 @@ export const PROBLEMS_MAX = 12
 export const TEXT_LENGTH_MAX = 700
 /** How long the newest block may be overdue: enough for several rounds with absent proposers. */
 export const BLOCK_DELAY_MS = 120_000
+/** The sizes of the requests that stand in for a ballot with a few answers, and for one with hundreds. */
+export const SMALL_BALLOT_BYTES = 4096
+export const LARGE_BALLOT_BYTES: number = 256 * 1024

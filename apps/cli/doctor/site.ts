@@ -11,6 +11,7 @@ import { slowProgress } from '../../office/reporter.ts'
 import type { Context } from '../context.ts'
 import { about, type Finding } from './findings.ts'
 import { PROBLEMS_MAX } from './limits.ts'
+import { checkRequests } from './requests.ts'
 
 const PAGES = about('pages')
 const NETWORK = about('network')
@@ -41,7 +42,8 @@ export async function checkSite(
     expectedId === undefined
       ? NETWORK.notChecked(text, 'give the published id with --network')
       : NETWORK.ok(text)
-  return { findings: [...pages, network], trust }
+  const requests = await checkRequests(address, trust.networkId, signal)
+  return { findings: [...pages, requests, network], trust }
 }
 
 async function fetchTrust(address: string, signal: AbortSignal): Promise<Trust | undefined> {

@@ -42,7 +42,8 @@ export function askEarly(
   return async (url, request) => {
     const found = asked.get(url)
     // `String` turns bytes into comma-separated numbers, which is enough to compare them.
-    if (found === undefined || String(request.body) !== String(found.question)) return send(url, request)
+    if (found === undefined || String(request.body) !== String(post(found.question).body))
+      return send(url, request)
     // Use each early response only once, because its body cannot be read twice.
     asked.delete(url)
     request.signal?.addEventListener('abort', () => found.asking.abort(), { once: true })

@@ -38,6 +38,7 @@ export class HttpCall {
   readonly #wire: CallWire
   readonly #listeners = new Set<() => void>()
   #isClosed = false
+  #hasAnswer = false
   #activeAt = performance.now()
 
   constructor(wire: CallWire, connection: CallConnection) {
@@ -53,6 +54,11 @@ export class HttpCall {
   /** Whether the answer was sent, or can no longer be sent. */
   get isClosed(): boolean {
     return this.#isClosed
+  }
+
+  /** Whether an answer has begun. */
+  get hasAnswer(): boolean {
+    return this.#hasAnswer
   }
 
   /** When the call began, or last wrote a chunk, by `performance.now()`. */
@@ -73,22 +79,22 @@ export class HttpCall {
     this.#wire.reset()
   }
 
-  /** Sends a whole answer, unless the call is closed. `content` must not change afterwards. */
+  /** Sends a whole answer, unless the call is closed or has one. `content` must not change afterwards. */
   send(status: number, headers: OutgoingHttpHeaders, content: Uint8Array | string = ''): void {
-    if (this.#isClosed) return
     const bytes = typeof content === 'string' ? Buffer.from(content) : content
     const hasBody = bytes.length > 0 && this.method !== 'HEAD'
     const all = status === 304 ? headers : { ...headers, 'content-length': bytes.length }
-    this.#wire.respond(status, all, hasBody)
-    if (hasBody) this.#write(bytes)
+    if (this.#begin(status, all, hasBody) && hasBody) this.#write(bytes)
   }
 
-  /** Sends an answer as fast as the client reads it. Rejects if the call closes before the end. */
+  /** Sends one or more parts as fast as the client reads them. Rejects if the call closes before the end. */
   async stream(headers: OutgoingHttpHeaders, parts: AsyncIterable<Uint8Array>): Promise<void> {
     let wake = (): void => undefined
     this.onClose(() => wake())
-    if (!this.#isClosed) this.#wire.respond(200, headers, true)
+    let hasBegun = false
     for await (const part of parts) {
+      hasBegun ||= this.#begin(200, headers, true)
+      if (!hasBegun) return
       if (this.#isClosed) break
       await new Promise<void>((resolve) => {
         wake = resolve
@@ -97,6 +103,13 @@ export class HttpCall {
     }
     if (this.#isClosed) throw new Error('the client has left')
     this.#wire.output.end()
+  }
+
+  #begin(status: number, headers: OutgoingHttpHeaders, hasBody: boolean): boolean {
+    if (this.#isClosed || this.#hasAnswer) return false
+    this.#hasAnswer = true
+    this.#wire.respond(status, headers, hasBody)
+    return true
   }
 
   /** Writes `bytes` chunk by chunk, and then calls `onWritten`. Without `onWritten`, it ends the answer. */

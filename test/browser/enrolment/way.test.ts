@@ -7,6 +7,7 @@ import type { Page } from 'playwright-core'
 import { skipToOpening } from '../../e2e/town.ts'
 import { requireChromium } from '../chromium.ts'
 import type { SkipPagesTo } from '../clock.ts'
+import { postedText } from '../posted.ts'
 import { press, tabTo } from '../vote/keyboard.ts'
 import { assertScreen, assertTree, atHeading } from '../vote/screen.ts'
 import { aBrowser, savedWith } from '../vote/stage.ts'
@@ -27,7 +28,7 @@ function complaintsOf(page: Page, site: string): readonly string[] {
 function watched(page: Page): readonly string[] {
   const sent: string[] = []
   page.on('request', (request) => {
-    sent.push(`${request.url()} ${request.postDataBuffer()?.toString('latin1') ?? ''}`)
+    sent.push(`${request.url()} ${postedText(request)}`)
   })
   return sent
 }

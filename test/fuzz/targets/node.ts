@@ -25,7 +25,7 @@ import { openSeal, sealCell } from '../../../apps/office/register/codes/seal.ts'
 import { concatAll, toHex, utf8 } from '../../../core/base/index.ts'
 import { createCredential, createEnrolment, enrolmentTexts } from '../../../core/election/index.ts'
 import { encodeTransaction, genesisFile } from '../../../core/ledger/index.ts'
-import type { OfferedTransaction } from '../../../network/index.ts'
+import { decodeForm, encodeForm, type OfferedTransaction } from '../../../network/index.ts'
 import { type BackupManifest, decodeManifest, encodeManifest } from '../../../node/backup/manifest.ts'
 import { NodeError } from '../../../node/error.ts'
 import { tasksOf } from '../../../node/health/tasks.ts'
@@ -197,6 +197,15 @@ export function homeFiles(): readonly Target[] {
         samples: ['127.0.0.1:9700', '[::1]:9700', 'localhost:80'],
       },
       parseHttpListen,
+    ),
+    ofText(
+      {
+        name: 'form of an HTTP request',
+        covers: 'network/http/form.ts decodeForm',
+        form: 'text',
+        samples: [Buffer.from(encodeForm(utf8('a request\n-- with hyphens'))).toString()],
+      },
+      (text) => decodeForm(utf8(text)),
     ),
     {
       name: 'key file without a passphrase',

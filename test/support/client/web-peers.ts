@@ -3,7 +3,14 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
-import { answerBody, WEB_PROTOCOLS, webPath, withAnswerer } from '../../../network/index.ts'
+import {
+  ANSWER_TYPE,
+  answerBody,
+  decodeForm,
+  WEB_PROTOCOLS,
+  webPath,
+  withAnswerer,
+} from '../../../network/index.ts'
 import { systemClock } from '../../../node/clock.ts'
 import { createMemoryHub } from '../network/memory-hub.ts'
 import { type Lies, startPeer, type TestPeer, type View } from './certified-peers.ts'
@@ -37,8 +44,9 @@ export async function aWebPeer(networkId: Uint8Array, view: () => View, lies?: L
   const server = createServer(async (request, response) => {
     const protocol = protocols.get(request.url ?? '')
     if (protocol === undefined) return response.writeHead(404).end()
-    response.setHeader('access-control-allow-origin', '*')
-    const body = Buffer.concat(await request.toArray())
+    response.setHeader('access-control-allow-origin', '*').setHeader('content-type', ANSWER_TYPE)
+    const sent = Buffer.concat(await request.toArray())
+    const body = decodeForm(sent) ?? sent
     const chunks = (signal: AbortSignal): AsyncIterable<Uint8Array> => answer(protocol, 'web', body, signal)
     const closed = new AbortController()
     response.once('close', () => closed.abort())

@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { text } from 'node:stream/consumers'
+import { buffer } from 'node:stream/consumers'
 import {
   type DeskNotice,
   deskKeyBytes,
@@ -12,6 +12,7 @@ import {
   ticketsHash,
 } from '../../../client/index.ts'
 import { toHex } from '../../../core/base/index.ts'
+import { decodeForm } from '../../../network/index.ts'
 import { keyOf, signAs } from '../basics/parties.ts'
 
 /** The election that voters enrol for, and its network. */
@@ -33,9 +34,16 @@ export interface AnsweringDesk {
   close(): void
 }
 
-export async function startAnsweringDesk(answers: DeskAnswers): Promise<AnsweringDesk> {
+/** Without `readsForms`, the desk refuses a form as those of earlier releases do. */
+export async function startAnsweringDesk(answers: DeskAnswers, readsForms = true): Promise<AnsweringDesk> {
   const server = createServer(async (request, response) => {
-    const body = await text(request)
+    const sent = await buffer(request)
+    const inForm = decodeForm(sent)
+    if (inForm !== undefined && !readsForms)
+      return void response
+        .writeHead(400)
+        .end(JSON.stringify({ code: 'malformed', message: 'the body is no JSON' }))
+    const body = Buffer.from(inForm ?? sent).toString()
     const [status, json] = answers(request.url ?? '', body === '' ? undefined : (JSON.parse(body) as Entry))
     if (status === 303) response.setHeader('location', String(json))
     response.writeHead(status, { 'content-type': 'application/json' })

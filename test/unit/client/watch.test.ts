@@ -18,6 +18,7 @@ import { memberUuid, takesBallots } from '../../../core/ledger/index.ts'
 import {
   type Changes,
   encodeChanges,
+  MAX_WATCH_MS,
   MAX_WATCHED_CHANGES,
   NetworkError,
   PROTOCOL_LIMITS,
@@ -187,10 +188,24 @@ describe('a telephone in a meeting', () => {
     await hall.rests()
   })
 
+  it('makes at most eight requests in each minute while it waits', async () => {
+    const hall = await aHall(() => [{}, {}, {}, {}])
+    for (let minute = 0; minute < 3; minute++) {
+      await hall.run(60_000)
+      assert.ok(hall.requests.splice(0).length <= 8)
+    }
+  })
+
+  it('keeps waiting at older nodes, which hold a request longer', async () => {
+    const hall = await aHall(() => [{ watch: silent }, { watch: silent }])
+    await hall.run(MAX_WATCH_MS - 5000)
+    assert.deepEqual(hall.requests, [])
+  })
+
   it('watches its only peer', async () => {
     const hall = await aHall(() => [{}])
-    await hall.run(WATCH_RETRY_MS)
-    assert.deepEqual(hall.requests, [])
+    await hall.run(2 * WATCH_MS)
+    assert.deepEqual(hall.requests, ['watch', 'watch'])
     hall.open()
     await hall.shows('open')
   })
@@ -220,7 +235,7 @@ describe('a telephone in a meeting', () => {
     const hall = await aHall()
     hall.setDead(true)
     change(hall.chain, hall.uuid, { kind: 'cancel' })
-    await hall.shows('trouble', WATCH_MS + WATCH_GRACE_MS + PROTOCOL_LIMITS.summary.idleMs)
+    await hall.shows('trouble', MAX_WATCH_MS + WATCH_GRACE_MS + PROTOCOL_LIMITS.summary.idleMs)
     hall.open(hall.meeting.word(2))
     hall.setDead(false)
     await hall.shows('cancelled,open', PROTOCOL_LIMITS.summary.idleMs + 2 * OPENING_MS)

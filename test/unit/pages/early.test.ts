@@ -7,6 +7,7 @@ import { askEarly } from '../../../apps/pages/parts/early.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { createHttpTransport } from '../../../network/http/transport.ts'
 import {
+  ANSWER_TYPE,
   answerBody,
   encodeElectionsRequest,
   encodeUuid,
@@ -33,7 +34,7 @@ function aNetwork(): { readonly send: Fetch; readonly asked: string[]; isDown: b
       }
       const frames: Uint8Array[] = []
       for await (const frame of answerBody('election', chunks, options)) frames.push(frame)
-      return new Response(Buffer.concat(frames))
+      return new Response(Buffer.concat(frames), { headers: { 'content-type': ANSWER_TYPE } })
     },
   }
   return network

@@ -57,7 +57,7 @@ describe('the files of a site', () => {
   it('tell the pages to load the checkpoint only if the validators have changed', async () => {
     const files = await someFiles({ checkpoint: Uint8Array.of(3) })
     assert.deepEqual(files.get('checkpoint.json')!.content, Uint8Array.of(3))
-    assert.equal(files.get('checkpoint.json')!.headers['cache-control'], 'no-cache')
+    assert.equal(files.get('checkpoint.json')!.headers['cache-control'], 'no-cache, no-transform')
     const site = parseSite(JSON.parse(Buffer.from(files.get('site.json')!.content).toString()))
     assert.deepEqual(site, { ...SITE, hasCheckpoint: true })
   })
@@ -65,8 +65,9 @@ describe('the files of a site', () => {
   it('are kept for a year if their name has a hash, and otherwise asked for again with an ETag', async () => {
     const files = await someFiles()
     const cachingOf = (name: string): string => files.get(name)!.headers['cache-control']!
-    assert.equal(cachingOf('vote-ABCD2345.js'), 'public, max-age=31536000, immutable')
-    for (const name of ['index.html', 'site.json', 'genesis.json']) assert.equal(cachingOf(name), 'no-cache')
+    assert.equal(cachingOf('vote-ABCD2345.js'), 'public, max-age=31536000, immutable, no-transform')
+    for (const name of ['index.html', 'site.json', 'genesis.json'])
+      assert.equal(cachingOf(name), 'no-cache, no-transform')
     const other = await someFiles({ genesis: Uint8Array.of(1, 3) })
     assert.equal(other.get('index.html')!.etag, files.get('index.html')!.etag)
     assert.notEqual(other.get('genesis.json')!.etag, files.get('genesis.json')!.etag)

@@ -3,7 +3,14 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { type IncomingMessage, request } from 'node:http'
 import { mock } from 'node:test'
-import { type Answerer, NetworkError, type Protocol } from '../../../network/index.ts'
+import {
+  type Answerer,
+  MAX_CAST_WAIT_MS,
+  MAX_HOLD_MS,
+  NetworkError,
+  type Protocol,
+} from '../../../network/index.ts'
+import { SUBMISSION_PATIENCE_MS } from '../../../node/pool/limits.ts'
 import { PATIENCE_MS, QUESTION_LINES } from '../../../node/web/limits.ts'
 import { listen } from '../../../node/web/listener.ts'
 import { Questions } from '../../../node/web/questions.ts'
@@ -106,10 +113,28 @@ describe("the questions of the pages' visitors", () => {
     // A slow machine must not use up the patience of the queues.
     const real = setTimeout
     const patient = (then: () => void, ms: number, ...more: []): NodeJS.Timeout =>
-      real(then, ms === PATIENCE_MS ? MAX_WAIT_MS : ms, ...more)
+      real(then, ms === PATIENCE_MS || ms === MAX_HOLD_MS ? MAX_WAIT_MS : ms, ...more)
     const timer = mock.method(globalThis, 'setTimeout', patient)
     const hall = Array.from({ length: telephones }, () => [ask('watch'), vote()])
     await Promise.all(hall.flat()).finally(() => timer.mock.restore())
+  })
+
+  it('are refused as busy before a proxy gives up, and the node stops working on them', async () => {
+    assert.ok(PATIENCE_MS + Math.max(MAX_CAST_WAIT_MS, SUBMISSION_PATIENCE_MS) < MAX_HOLD_MS)
+    const [asked, ended] = [aGathering(2), aGathering(2)]
+    await serve(async function* (_protocol, _host, _body, signal) {
+      asked.arrive()
+      await once(signal, 'abort')
+      ended.arrive()
+      yield Uint8Array.of(1)
+    })
+    const timers = mock.method(globalThis, 'setTimeout')
+    const answers = [post('cast/voter'), post('archive/auditor')]
+    await asked.isFull
+    for (const call of timers.mock.calls) if (call.arguments[1] === MAX_HOLD_MS) call.arguments[0]!()
+    timers.mock.restore()
+    for (const answer of answers) assert.equal((await answer).status, 503)
+    await ended.isFull
   })
 
   it('get no more large answers while their host reads none, and other hosts get theirs', async () => {

@@ -10,7 +10,7 @@ import type { Worker } from 'node:worker_threads'
 import { brotliCompressSync, brotliDecompressSync, gunzipSync } from 'node:zlib'
 import { genesisFile, networkIdOf } from '../../../core/ledger/index.ts'
 import { createHttpTransport } from '../../../network/http/transport.ts'
-import { type Answerer, NetworkError, PROTOCOL_LIMITS, webPath } from '../../../network/index.ts'
+import { type Answerer, NetworkError, PROTOCOL_LIMITS, post, webPath } from '../../../network/index.ts'
 import { startThread } from '../../../node/thread.ts'
 import { type PagesSettings, type RunningWeb, startWeb, type WebOptions } from '../../../node/web/index.ts'
 import { MAX_HEADER_BYTES, SHARED_MS } from '../../../node/web/limits.ts'
@@ -198,8 +198,8 @@ describe('the server of the pages', () => {
       yield new Uint8Array(300_000)
     }
     const { hostname, port } = new URL(url)
-    const post = `POST /${webPath(NETWORK, 'archive')} HTTP/1.1\r\nhost: a\r\ncontent-length: 1\r\n\r\n`
-    for (const text of ['GET / HTTP/1.1\r\nhost: a\r\n\r\n', post, `${post}a`])
+    const head = `POST /${webPath(NETWORK, 'archive')} HTTP/1.1\r\nhost: a\r\ncontent-length: 1\r\n\r\n`
+    for (const text of ['GET / HTTP/1.1\r\nhost: a\r\n\r\n', head, `${head}a`])
       for (const wait of [0, 1, 5, 20]) {
         const socket = createConnection({ host: hostname, port: Number(port) }).on('error', () => undefined)
         socket.write(text)
@@ -215,11 +215,33 @@ describe('the server of the pages', () => {
     assert.deepEqual(started.log, ['serving pages'])
   })
 
+  it('tells the clients of a proxy apart, also if the proxy names their ports', async () => {
+    const names: string[] = []
+    answer = async function* (_protocol, from, request) {
+      names.push(from)
+      yield request
+    }
+    const [v4, v6] = ['192.0.2.1', '2001:db8::1']
+    for (const client of ['unknown', v4, `${v4}:4711`, `${v6}, ${v4}:80`, v6, `[${v6}]`, `[${v6}]:4711`])
+      await ask(url + webPath(NETWORK, 'ballot'), { method: 'POST', headers: { 'x-forwarded-for': client } })
+    assert.deepEqual(
+      names.map((name) => names.indexOf(name)),
+      [0, 1, 1, 1, 4, 4, 4],
+    )
+  })
+
+  it('lets other sites read the genesis file and the checkpoint, but no page', async () => {
+    for (const [name, allowed] of [['genesis.json', '*'], ['checkpoint.json', '*'], ['index.html']])
+      assert.equal((await ask(url + name)).headers['access-control-allow-origin'], allowed)
+  })
+
   it('refuses requests over their limits', async () => {
     const { requestBytes } = PROTOCOL_LIMITS.summary
     const question = `${url}${webPath(NETWORK, 'summary')}`
     const long = { method: 'POST', body: new Uint8Array(requestBytes + 1) }
     assert.equal((await ask(question, long)).status, 413)
+    assert.equal((await fetch(question, post(long.body))).status, 413)
+    assert.equal((await fetch(question, { ...post(long.body), body: 'no form' })).status, 400)
     const chunked = { ...long, headers: { 'transfer-encoding': 'chunked' } }
     assert.equal((await ask(question, chunked)).status, 413)
     assert.equal((await ask(url, { headers: { a: 'x'.repeat(MAX_HEADER_BYTES) } })).status, 431)

@@ -10,7 +10,7 @@ import { isFailure } from '../../../../apps/office/error.ts'
 import type { NetworkOptions } from '../../../../apps/office/network.ts'
 import { concatAll } from '../../../../core/base/index.ts'
 import { genesisFile } from '../../../../core/ledger/index.ts'
-import { answerBody, WEB_PROTOCOLS, webPath } from '../../../../network/index.ts'
+import { ANSWER_TYPE, answerBody, decodeForm, WEB_PROTOCOLS, webPath } from '../../../../network/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import type { Site } from './site.ts'
 import type { World } from './world.ts'
@@ -81,9 +81,9 @@ async function respond({ networkId, answer }: Site, url: string, body: Uint8Arra
   const pieces: Uint8Array[] = []
   for await (const piece of answerBody(
     protocol,
-    (signal) => answer(protocol, 'office', body, signal),
+    (signal) => answer(protocol, 'office', decodeForm(body) ?? body, signal),
     options,
   ))
     pieces.push(piece)
-  return new Response(Buffer.from(concatAll(pieces)))
+  return new Response(Buffer.from(concatAll(pieces)), { headers: { 'content-type': ANSWER_TYPE } })
 }

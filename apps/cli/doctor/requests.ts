@@ -1,0 +1,61 @@
+/** Sends the requests of a voter's page with the page's own transport, to see whether they reach the node. */
+import { reasonOf } from '../../../core/base/index.ts'
+import {
+  createHttpTransport,
+  encodeUuid,
+  encodeVoterRequest,
+  NetworkError,
+  type Protocol,
+} from '../../../network/index.ts'
+import { about, type Finding } from './findings.ts'
+import { LARGE_BALLOT_BYTES, SMALL_BALLOT_BYTES } from './limits.ts'
+
+const PAGES = about('pages')
+const NO_ELECTION = '11111111111111'
+
+type Probe = readonly [name: string, protocol: Protocol, request: Uint8Array]
+
+/** Returns bytes of all values that are no request, so that the node refuses them at once and keeps nothing. */
+const filler = (length: number): Uint8Array => Uint8Array.from({ length }, (_, i) => 255 - i)
+
+/** Stops at the first request that gets no answer of the node. The node's own refusal is an answer. */
+export async function checkRequests(
+  address: string,
+  networkId: Uint8Array,
+  signal: AbortSignal,
+): Promise<Finding> {
+  const voter = encodeVoterRequest({ uuid: NO_ELECTION, credential: filler(32), wantsOffices: false })
+  const large: Probe = ['a large ballot', 'cast', filler(LARGE_BALLOT_BYTES)]
+  const probes: readonly Probe[] = [
+    ['the request for an election', 'election', encodeUuid(NO_ELECTION)],
+    ['the check of a voting code', 'voter', voter],
+    ['the wait for a change', 'watch', filler(32)],
+    ['a ballot', 'cast', filler(SMALL_BALLOT_BYTES)],
+    large,
+  ]
+  const last = { status: 0 }
+  const transport = createHttpTransport(networkId, async (url, request) => {
+    last.status = 0
+    const response = await fetch(url, request)
+    last.status = response.status
+    return response
+  })
+  const peer = await transport.dial(address)
+  for (const probe of probes) {
+    const [name, protocol, request] = probe
+    try {
+      for await (const _ of transport.request(peer, protocol, request, signal));
+    } catch (error) {
+      if (last.status === 200 && error instanceof NetworkError && error.code === 'refused') continue
+      const finding = probe === large || last.status === 503 ? PAGES.warn : PAGES.fail
+      return finding(`${name} gets no answer from the node (${reasonOf(error)})`, adviceFor(last.status))
+    }
+  }
+  return PAGES.ok("the requests of a voter's page reach the node")
+}
+
+function adviceFor(status: number): string {
+  if (status === 413) return 'let the proxy take request bodies of 2 MB'
+  if (status === 0 || status >= 500) return 'see the logs of the node and of its proxy, and try again'
+  return 'let the proxy and its firewall pass POST requests with a file below psephos/; their log names the rule'
+}

@@ -1,0 +1,8 @@
+/** Reads what a page posts, so that tests can search it for secrets. */
+import type { Request } from 'playwright-core'
+import { decodeForm } from '../../network/index.ts'
+
+export function postedText(request: Request): string {
+  const body = request.postDataBuffer() ?? Buffer.of()
+  return Buffer.from(decodeForm(body) ?? body).toString('latin1')
+}

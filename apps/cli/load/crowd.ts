@@ -56,13 +56,17 @@ export async function runCrowd(
   signal: AbortSignal,
   onProgress: (due: number, done: number) => void,
 ): Promise<CrowdOutcome> {
-  const { ballots, networkId, nodes, rate, warmUp, seconds, settle } = crowd
+  const { ballots, networkId, nodes, olderNodes = [], rate, warmUp, seconds, settle } = crowd
   const atOnce = openFilesMax() / (nodes.length + 1)
   const start = performance.now()
   const schedule = evenly(start, rate, Math.min(ballots.length, ballotsNeeded(crowd)))
   const [from, to] = [start + 1000 * warmUp, start + 1000 * (warmUp + seconds)]
   // The voters open the pages of all nodes in equal parts.
-  const sites = nodes.map((_, i) => ({ networkId, nodes: [...nodes.slice(i), ...nodes.slice(0, i)] }))
+  const sites = nodes.map((_, i) => ({
+    networkId,
+    olderNodes,
+    nodes: [...nodes.slice(i), ...nodes.slice(0, i)],
+  }))
   const devices = new Set<Device>()
   const failed: Record<string, number> = {}
   const times: number[] = []

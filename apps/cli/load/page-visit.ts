@@ -15,9 +15,11 @@ import {
   type CastRequest,
   decodeOutcomes,
   encodeCastRequest,
+  encodeForm,
   encodeLightRequest,
   encodeUuid,
   encodeVoterRequest,
+  FORM_TYPE,
   type Protocol,
   webPath,
 } from '../../../network/index.ts'
@@ -31,8 +33,8 @@ export interface Site {
   readonly networkId: Uint8Array
   /** The web addresses of the nodes. The first one serves the page. */
   readonly nodes: readonly URL[]
-  /** Set if a node is too old to take requests as forms. */
-  readonly isBare?: boolean
+  /** The addresses of the nodes that are too old to take requests as forms. */
+  readonly olderNodes?: readonly string[]
 }
 
 /** One voter's page, on a device of its own. */
@@ -51,7 +53,9 @@ export class PageVisit {
   }
 
   ask(node: URL, protocol: Protocol, request: Uint8Array): Promise<Reply> {
-    return this.#device.send(node, webPath(this.#site.networkId, protocol), request)
+    const path = webPath(this.#site.networkId, protocol)
+    if (this.#site.olderNodes?.includes(node.href)) return this.#device.send(node, path, request)
+    return this.#device.send(node, path, encodeForm(request), FORM_TYPE)
   }
 
   /** Asks for a certified answer, and compares its head with another node's. Returns whether it came. */

@@ -31,12 +31,12 @@ export async function runLoadCrowd(uuid: string, load: LoadCrowdOptions, context
     return electionOf(record)!
   })
   const ballots = Array.from({ length: prepared.length }, (_, i) => readyBallot(election, prepared.at(i)!))
-  await requireAnswers({ networkId, nodes }, ballots[0]!)
+  const olderNodes = await findOlderNodes({ networkId, nodes }, ballots[0]!)
   context.progress(`load: ${ballots.length} voters, ${rate} a second, at ${count(nodes.length, 'node')}`)
   const vote: Crowd['vote'] = (device, site, ballot) => new PageVisit(device, site).vote(ballot)
   const unanswered = new Map<string, number>()
   const onFailure = ({ href }: URL): void => void unanswered.set(href, (unanswered.get(href) ?? 0) + 1)
-  const crowd = { ...load, networkId, nodes, ballots, vote, deviceOf: () => ({ onFailure }) }
+  const crowd = { ...load, networkId, nodes, olderNodes, ballots, vote, deviceOf: () => ({ onFailure }) }
   const outcome = await runCrowd(crowd, signal, (due, done) =>
     context.progress(`load: ${due} voters have come, ${done} are done`),
   )
@@ -81,14 +81,19 @@ function nodeAt(text: string): URL {
   )
 }
 
-/** Fails before the first ballot is cast if a node does not answer a voter. */
-async function requireAnswers(site: Site, ballot: ReadyBallot): Promise<void> {
+/** Returns the nodes that take no forms. Fails before the first ballot is cast if a node answers no voter. */
+async function findOlderNodes(site: Site, ballot: ReadyBallot): Promise<readonly string[]> {
+  const olderNodes: string[] = []
   for (const node of site.nodes) {
     const device = new Device()
     const timer = setTimeout(() => device.close(), LOAD_ANSWER_MS)
     const { uuid, credential } = ballot
     const request = encodeVoterRequest({ uuid, credential, wantsOffices: false })
-    const isAnswered = await new PageVisit(device, site).read(node, 'voter', request)
+    const read = (): Promise<boolean> =>
+      new PageVisit(device, { ...site, olderNodes }).read(node, 'voter', request)
+    const takesForms = await read()
+    if (!takesForms) olderNodes.push(node.href)
+    const isAnswered = takesForms || (await read())
     clearTimeout(timer)
     device.close()
     if (!isAnswered)
@@ -97,4 +102,5 @@ async function requireAnswers(site: Site, ballot: ReadyBallot): Promise<void> {
         `${node.href} does not answer a voter; check that its node runs this release, and serves this network's voters' page there`,
       )
   }
+  return olderNodes
 }

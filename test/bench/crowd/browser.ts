@@ -7,7 +7,7 @@ import { loadTexts } from '../../../apps/locales/compiled/vote.ts'
 import type { Language } from '../../../apps/locales/index.ts'
 import { letterLink } from '../../../client/index.ts'
 import { unwrap } from '../../../core/base/index.ts'
-import { decodeCastRequest } from '../../../network/index.ts'
+import { decodeCastRequest, decodeForm } from '../../../network/index.ts'
 import { startChromium } from '../../browser/chromium.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { TLS_FILES } from './devices.ts'
@@ -29,7 +29,7 @@ export function startTrustingChromium(): Promise<Browser> {
 
 /** Returns the ballot that a page has cast. */
 export function ballotIn(requests: readonly PageRequest[]): ReadyBallot {
-  return unwrap(decodeCastRequest(requests.find(({ path }) => path.includes('/cast/'))!.body!))
+  return unwrap(decodeCastRequest(decodeForm(requests.find(({ path }) => path.includes('/cast/'))!.body!)!))
 }
 
 /** Follows a letter's link with an empty cache, and votes yes. Returns the requests in their order. */

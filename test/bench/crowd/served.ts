@@ -64,13 +64,12 @@ export function onNewDaemons<T>(
   { build, hasTls = false }: { readonly build: 'own' | 'released'; readonly hasTls?: boolean },
   use: (servers: Servers, daemons: Daemons) => Promise<T>,
 ): Promise<T> {
-  const isBare = build === 'released'
   const program = build === 'own' ? PSEPHOS : [process.execPath, wholeRelease(RELEASE)]
   return withKeptNetwork(
     ballots,
     (network, all) =>
       withServedPages(network, all, { hasTls, program }, (servers, daemons) =>
-        use({ ...servers, isBare }, daemons),
+        use({ ...servers, olderNodes: build === 'own' ? [] : servers.nodes.map(String) }, daemons),
       ),
     build === 'own' ? NEWEST_VERSION : RELEASED_VERSION,
   )

@@ -111,8 +111,8 @@ export function beforeTheVote(scene: Scene, chooseMore?: (clerk: Clerk) => Promi
       ].join('\n'),
     )
     await writeDetails(pat)
-    await writeBallot(pat)
     await importList(pat, list, VOTERS.length)
+    await writeBallot(pat)
     await continueTo(pat, 'How people vote')
     await answerOnPaper(pat, true)
     await pat.type('Where and until when', 'Town hall, until noon on the last day')
@@ -145,7 +145,7 @@ async function writeDetails(clerk: Clerk): Promise<void> {
   await clerk.type('Name of the election', NAME)
   await clerk.type('What voters should know', DESCRIPTION)
   await typeTimes(clerk, 2)
-  await continueTo(clerk, 'Ballot')
+  await continueTo(clerk, 'Voters')
 }
 
 async function typeTimes(clerk: Clerk, days: number): Promise<void> {
@@ -168,7 +168,7 @@ async function writeBallot(clerk: Clerk): Promise<void> {
   await clerk.click('日本語')
   for (const [original, text] of Object.entries(JAPANESE))
     await page.getByLabel(original, { exact: true }).fill(text)
-  await continueTo(clerk, 'Ballot', 'Voters')
+  await continueTo(clerk, 'Ballot')
 }
 
 /** Publishes the reviewed draft, signs its roll, and saves the file for the second registrar. */

@@ -2,6 +2,7 @@
  * A general meeting of 500 members with ten motions. The chair and a second registrar work at two desks, and
  * the hall has its screen. The second registrar presses each button as soon as the chair's request appears.
  */
+
 import { strict as assert } from 'node:assert'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -12,7 +13,7 @@ import { type Ballot, createBallot, credentialSecret } from '../../core/election
 import { choiceElectionOf, closingOf, memberUuid, openingOf, seriesIdIn } from '../../core/ledger/index.ts'
 import { startChromium } from '../browser/chromium.ts'
 import { aContext } from '../browser/clock.ts'
-import { aClerk, type Clerk, dayIn } from '../browser/desk/clerk.ts'
+import { aClerk, type Clerk, dayIn, importList } from '../browser/desk/clerk.ts'
 import { twoDesks } from '../browser/desk/settled.ts'
 import { aTownWithPages, type PagesTown } from '../browser/town.ts'
 import { faultsOf } from '../browser/vote/screen.ts'
@@ -167,9 +168,8 @@ async function setUp(scene: Scene, members: number): Promise<readonly string[]> 
     await chair.page.getByRole('group', { name }).getByLabel('Time').fill(time)
   }
   await look(scene, 'new', chair.page)
-  await chair.click('Continue')
+  await importList(chair, list, members)
   await chair.sign('Publish this meeting')
-  await bringList(chair, list, members)
   await chair.click('Next: Give each voter a voting code')
   await look(scene, 'codes', chair.page)
   await chair.sign(/^Make .* codes and publish the list/)

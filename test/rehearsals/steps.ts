@@ -101,7 +101,7 @@ export async function compareAndSign(
   file: string,
   check?: (clerk: Clerk) => Promise<void>,
 ): Promise<void> {
-  await clerk.click('Next: Compare the list of voters')
+  if (!clerk.page.url().includes('/compare?')) await clerk.click('Next: Compare the list of voters')
   await openHandover(clerk, file, 'Open and compare')
   await check?.(clerk)
   await clerk.sign(/^Sign the list$/)

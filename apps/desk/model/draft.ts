@@ -113,14 +113,15 @@ function checkSigners(draft: DraftContent, genesis: Genesis, field: DraftField):
 function checkPapers(draft: DraftContent, root: DraftField): void {
   if (draft.paperHeads === undefined) return
   const names = new Set<string>()
-  for (const [i, { name, column, values }] of draft.paperHeads.entries()) {
+  const starts = paperStarts(draft)
+  for (const i of starts) {
+    const { name, column, values } = draft.paperHeads[i]!
     const [field, number] = [root.at('paperHeads', i), i + 1]
-    const lacksName = name === '' && (i === 0 || column !== '')
-    if (lacksName || names.has(nameKey(name))) field.note('paper-name', { number })
+    if (name === '' || names.has(nameKey(name))) field.note('paper-name', { number })
     if ((column === '') !== (values.length === 0)) field.at('column').note('paper-audience', { number })
-    if (name !== '') names.add(nameKey(name))
+    names.add(nameKey(name))
   }
-  if (names.size < 2 || names.size > MAX_SERIES)
+  if (starts.length < 2 || starts.length > MAX_SERIES)
     root.at('paperHeads', 0).note('papers-count', { max: MAX_SERIES })
   if (accessOf(draft) !== 'letters') root.at('exchange').note('papers-need-letters')
 }

@@ -5,15 +5,16 @@
 
 import { asResult } from '../../../client/index.ts'
 import { present, toHex, utf8 } from '../../../core/base/index.ts'
-import { applies } from '../../../core/ledger/index.ts'
+import { applies, isSeriesId } from '../../../core/ledger/index.ts'
 import { isFailure } from '../../office/error.ts'
 import type { Session } from '../../office/offices.ts'
 import type { Approved } from '../../office/plan.ts'
 import { type PublicationPlan, planPublication } from '../../office/plans/drafts/plan.ts'
 import { keepTranslations, signPublication } from '../../office/plans/drafts/publish.ts'
 import { isYes } from '../../office/reading/drafts/provisions.ts'
-import { writtenVotes } from '../../office/reading/drafts/shares.ts'
+import { wholeIn, writtenVotes } from '../../office/reading/drafts/shares.ts'
 import { readStructured } from '../../office/reading/tables/structured.ts'
+import { finerScale } from '../../office/reading/voters/scale.ts'
 import { RELEASE_WITHIN } from '../limits.ts'
 import {
   accessOf,
@@ -23,13 +24,15 @@ import {
   papersFile,
   withLots,
 } from '../store/draft.ts'
-import type { ElectionFolder } from '../store/election.ts'
+import { ElectionFolder } from '../store/election.ts'
+import { groupsFile } from '../store/groups.ts'
 import type { Desk } from './desk.ts'
 import { lacksEligible, leastBallotsOf } from './draft.ts'
 import { keepGroups } from './groups.ts'
 import type { DeskElection } from './situation.ts'
 import { planContext, surroundingsOf, takesEndings, takesLots } from './surroundings.ts'
 import { hasList, viewList } from './voters/list.ts'
+import { deleteLists, moveVoters } from './voters/move-list.ts'
 
 /**
  * The error codes that mean the network has permanently refused a draft. After such a refusal, the clerk may
@@ -59,8 +62,9 @@ export async function planDraft(
   const listed = needsList && list?.ok ? list.value.voters.map(({ weight }) => weight) : undefined
   const listedScale = list?.ok ? list.value.weightScale : 1n
   // An interrupted publication must go on with the same draft.
-  if (listedScale > 1n && draft.weightScale === undefined && !journal.isPublishing)
-    draft = { ...draft, weightScale: Number(listedScale) }
+  const stated = wholeIn(draft.weightScale ?? 1)
+  const scale = list?.ok && stated ? finerScale(list.value.voters, BigInt(stated)) : undefined
+  if (scale && !journal.isPublishing) draft = { ...draft, weightScale: Number(scale) }
   if (listed && lacksEligible(draft) && !journal.isPublishing) {
     const weight = listed.reduce((sum, one) => sum + Number(one), 0)
     draft = {
@@ -109,16 +113,25 @@ export async function sendDraft(
   const publisher = toHex(session.key.publicKey)
   const setPublishing = (isPublishing: boolean): Promise<unknown> =>
     folder.journal.change((journal) => ({ ...journal, isPublishing, publisher }))
+  const { poll: earlier } = await groupsFile(folder).read()
+  const series = plan.papers && new ElectionFolder(desk.folder, plan.papers.id)
+  if (isSeriesId(earlier) && earlier !== series?.uuid)
+    await deleteLists(new ElectionFolder(desk.folder, earlier))
   await keepGroups(desk.folder, folder, draft, plan, publisher)
   await setPublishing(true)
   // Another window could edit the draft until now. The folder must keep the draft that is published.
   await folder.draft.change(() => draft)
   // A desk that stops after sending does not come back here.
   await keepTranslations(plan, desk.folder.path)
+  if (series) await moveVoters(folder, series)
+  if (plan.poll) await deleteLists(folder)
   try {
     await signPublication(plan, session)
   } catch (error) {
-    if (isFailure(error, ...REFUSALS)) await setPublishing(false)
+    if (isFailure(error, ...REFUSALS)) {
+      if (series) await moveVoters(series, folder)
+      await setPublishing(false)
+    }
     // The uuid that is already taken might belong to one of the draft's exchanges or groups. So report
     // success only if the election itself exists.
     const isThere =

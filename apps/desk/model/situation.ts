@@ -76,7 +76,7 @@ export async function loadElection(
   const files: DeskFiles = {
     hasDraft,
     isDraftComplete: hasDraft && draftProblems(draft, now).length === 0,
-    isForGroups: (draft.electorates ?? draft.paperHeads) !== undefined,
+    isForGroups: draft.electorates !== undefined,
     logsIn: accessOf(draft) !== 'letters' || counted !== undefined,
     exchangesWithVoters: counted && exchangesWithVoters(counted),
     opensAt: opening.ok ? opening.value : undefined,

@@ -48,6 +48,7 @@ import { strikePage } from './polling/strike.ts'
 import { unstrikePage } from './polling/unstrike.ts'
 import { votingPage } from './polling/voting.ts'
 import { entrancePage } from './practice/entrance.ts'
+import { operatorPage } from './practice/operator.ts'
 import { pollResultPage } from './results/poll-result.ts'
 import { destroyPage, keptPage, putAwayPage } from './results/put-away.ts'
 import { resultPage } from './results/result.ts'
@@ -135,6 +136,7 @@ export const PAGES: readonly Page[] = [
   networkPage,
   languagePage,
   entrancePage,
+  operatorPage,
   closePage,
   lockPage,
   invitationPage,

@@ -205,9 +205,11 @@ const LISTS = z.looseObject({
   document: WORDING.document,
 })
 
-/** The ballot paper that a question begins. Without a name, the question stays on the paper before. */
+/** The ballot paper that a question begins. With {@link NO_HEAD}, the question stays on the paper before. */
 const PAPER_HEAD = z.object({
   name: z.string(),
+  /** Set if the question begins a paper that the clerk has not named yet. */
+  isUnnamed: z.literal(true).optional(),
   /** The column of the list of voters that must have one of the `values`; empty if all voters get it. */
   column: z.string(),
   values: z.array(z.string()).readonly(),
@@ -235,6 +237,8 @@ const DRAFT = z.object({
   timeZone: z.string().default(machineTimeZone),
   /** One for each question, if there are several ballot papers. */
   paperHeads: z.array(PAPER_HEAD).optional(),
+  /** For a meeting whose list is being imported: the fields of its form. Such a draft has no questions. */
+  meeting: z.record(z.string(), z.string()).optional(),
   /** The groups of voters that vote separately. Absent if there is only one list of voters. */
   electorates: z.array(z.union([z.string(), z.looseObject({ name: z.string() })])).optional(),
   /** Absent if voters get voting codes, `false` if they log in. Otherwise an exchange also hides who votes. */
@@ -342,9 +346,17 @@ export function groupNames({ electorates = [] }: DraftContent): readonly string[
 /** The head of a question that stays on the paper before. */
 export const NO_HEAD: PaperHead = { name: '', column: '', values: [] }
 
+/** The head of a new question: a paper of its own, for all voters. */
+export const NEW_HEAD: PaperHead = { ...NO_HEAD, isUnnamed: true }
+
+/** Whether the question with this head and index begins a ballot paper. */
+export function beginsPaper({ name, column, values, isUnnamed }: PaperHead, index: number): boolean {
+  return index === 0 || isUnnamed === true || name + column !== '' || values.length > 0
+}
+
 /** Returns the index of each ballot paper's first question. */
 export function paperStarts({ paperHeads = [NO_HEAD] }: Pick<DraftContent, 'paperHeads'>): readonly number[] {
-  return paperHeads.flatMap(({ name }, i) => (name === '' && i > 0 ? [] : [i]))
+  return paperHeads.flatMap((head, i) => (beginsPaper(head, i) ? [i] : []))
 }
 
 /** Returns the draft as `psephos election draft` reads it. */

@@ -206,7 +206,7 @@ export async function beginDraft(
   await clerk.type('Name of the election', name)
   await typeTime(clerk, 'Voting begins', begins)
   await typeTime(clerk, 'Voting ends', ends)
-  await continueTo(clerk, 'Ballot')
+  await continueTo(clerk, 'Voters', 'Ballot')
   await clerk.type(/^Question$/, 'Shall it be rebuilt?')
 }
 
@@ -218,7 +218,7 @@ export async function answerOnPaper({ page, effort }: Clerk, hasPaper: boolean):
 
 /** Goes on from the step "Ballot" without a list of voters, and publishes the draft. Ends at its tasks. */
 export async function finishDraft(clerk: Clerk, hasPaper = false): Promise<void> {
-  await continueTo(clerk, 'Voters', 'How people vote')
+  await continueTo(clerk, 'How people vote')
   await answerOnPaper(clerk, hasPaper)
   await continueTo(clerk, 'Review')
   await clerk.sign('Publish this election')
@@ -238,23 +238,27 @@ export async function publish(clerk: Clerk): Promise<void> {
   await finishDraft(clerk)
 }
 
-/** Imports a list from the tasks or from a draft's step "Voters". */
+/** Imports a list without weights on a page that has the field for its file. Agrees to all proposals. */
 export async function importList(clerk: Clerk, list: string, voters: number): Promise<void> {
-  await clerk.click('Import the list of voters')
-  await clerk.page.getByLabel('The file with the list').setInputFiles(list)
-  clerk.effort.fields++
-  await clerk.click('Continue')
-  await clerk.sees('What does each column mean?')
-  await clerk.click('Continue')
-  await clerk.page.getByLabel('No, each voter has one vote').check()
-  clerk.effort.clicks++
-  await clerk.click('Continue')
+  const { page, effort } = clerk
+  const take = page.getByRole('button', { name: `Import ${voters} voters` })
+  const oneVote = page.getByLabel('No, each voter has one vote')
+  await page.getByLabel('The file with the list').setInputFiles(list)
+  effort.fields++
+  for (let screens = 0; screens < 3 && !(await take.isVisible()); screens++) {
+    if (await oneVote.isVisible()) {
+      effort.clicks++
+      await oneVote.check()
+    }
+    await clerk.click('Continue')
+    await page.waitForLoadState()
+  }
   await clerk.click(`Import ${voters} voters`)
+  await page.waitForLoadState()
 }
 
-/** Imports the list of a published election, and returns to its tasks. */
+/** Imports the list of a published election. Ends at the comparison if that is due, or else at the tasks. */
 export async function bringVoters(clerk: Clerk, list: string, voters = 4): Promise<void> {
+  await clerk.click('Import the list of voters')
   await importList(clerk, list, voters)
-  await clerk.sees(`${voters} voters are on the list`)
-  await clerk.click('Continue')
 }

@@ -108,7 +108,7 @@ describe('a list with 40 unknown columns, two titles and a sum', () => {
           await page.getByLabel('Column with the numbers of votes').selectOption('AL FLD_38: 10 · 11 · 12')
           await click(page, 'Continue')
           await page.getByText(/Pia Rook\s*Flat 1\s*1 Quay Road\s*Eastwick/).waitFor()
-          for (const name of ['Import 8 voters', 'Continue', 'Next: Give each voter a voting code'])
+          for (const name of ['Import 8 voters', 'Next: Give each voter a voting code'])
             await click(page, name)
           await page.getByLabel('Passphrase of your key').fill(PASSPHRASE)
           await click(page, /^Make 8 codes/)

@@ -57,7 +57,7 @@ describe("the desk's editor", () => {
         await sees(page, 'too light')
         await press(page, 'Use the darker shade')
         await press(page, 'Save')
-        await press(page, 'Continue')
+        await leave(page, () => page.getByRole('link', { name: 'Ballot', exact: true }).click())
         await page.getByText('More options').click()
         await choose(page, 'document-1-file', aFile('Notice.pdf', aDocument()))
         await page.getByText('Paste many answers').click()

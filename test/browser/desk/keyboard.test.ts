@@ -47,9 +47,9 @@ describe('a clerk without a mouse', () => {
           // The last letter only counts where the clock has twelve hours.
           await page.keyboard.type('0900a')
         }
-        await enter('Continue', 'Ballot')
+        for (const step of ['Voters', 'Ballot']) await enter('Continue', step)
         await type('Question', 'Shall it be rebuilt?')
-        for (const step of ['Voters', 'How people vote']) await enter('Continue', step)
+        await enter('Continue', 'How people vote')
         await tabTo(page, 'No, paper ballots can never be added')
         await page.keyboard.press('Space')
         await enter('Continue', 'Review')
@@ -61,14 +61,10 @@ describe('a clerk without a mouse', () => {
         await tabTo(page, 'The file with the list')
         const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.keyboard.press('Space')])
         await chooser.setFiles(list)
-        await enter('Continue', 'What does each column mean?')
-        await enter('Continue', 'Numbers of votes')
-        await tabTo(page, 'No, each voter has one vote')
-        await page.keyboard.press('Space')
         await enter('Continue', 'Is this right?')
         await tabTo(page, 'Import 3 voters')
         await page.keyboard.press('Enter')
-        await page.getByText('3 voters are on the list').waitFor()
+        await page.getByText('Next: Give each voter a voting code').waitFor()
         assert.notEqual(await press(page, 'Tab'), '')
       } finally {
         await browser.close()

@@ -28,10 +28,6 @@ async function sees(page: Page, text: string | RegExp): Promise<void> {
 async function bringList(page: Page, names: string): Promise<void> {
   await page.getByLabel('Or paste').fill(names)
   await press(page, 'Continue')
-  await sees(page, 'What does each column mean?')
-  await press(page, 'Continue')
-  await page.getByLabel('No, each voter has one vote').check()
-  await press(page, 'Continue')
 }
 
 describe('a clerk who has the desk open twice', () => {
@@ -59,7 +55,7 @@ describe('a clerk who has the desk open twice', () => {
         await sees(other, 'This was changed in another window.')
         assert.equal(await other.getByLabel('Name of the election').inputValue(), WRITTEN.name)
         await press(other, 'Continue')
-        await sees(other, 'Add a question')
+        await sees(other, 'Who votes?')
 
         const publishing = await open('publish')
         for (const tab of publishing) await tab.getByLabel('Passphrase of your key').fill(PASSPHRASE)
@@ -78,7 +74,7 @@ describe('a clerk who has the desk open twice', () => {
         await press(first, 'Import 2 voters')
         await sees(first, 'Import 3 voters')
         await press(second, 'Import 3 voters')
-        await sees(second, '3 voters are on the list')
+        await sees(second, 'Next: Give each voter a voting code')
 
         const making = await open('codes')
         await Promise.all(making.map((tab) => press(tab, /^Make 3 codes/)))
@@ -108,8 +104,6 @@ describe('a clerk who has the desk open twice', () => {
         for (const tab of [one!, other!]) {
           await bringList(tab, 'Name\nAda\nBen\nCy\n')
           await press(tab, 'Import 3 voters')
-          await sees(tab, '3 voters are on the list')
-          await tab.getByRole('link', { name: 'Continue' }).click()
           await tab.getByRole('link', { name: 'Next: Give each voter a voting code' }).click()
         }
         await other!.getByLabel('Passphrase of your key').fill(PASSPHRASE)

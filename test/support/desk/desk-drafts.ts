@@ -64,7 +64,7 @@ export async function beginDraft(
   return formFields(withoutStep(text) + (await wholeForm(browser, election, ['ballot'])))
 }
 
-export const FORM_STEPS = ['details', 'ballot', 'voters', 'letters'] as const
+export const FORM_STEPS = ['details', 'voters', 'ballot', 'letters'] as const
 
 /** Removes the name of a form's step. The desk then takes the form for the whole draft. */
 export const withoutStep = (page: string): string =>

@@ -40,14 +40,13 @@ function proposedAnswers({ text }: Reply): Fields {
 
 /** Agrees to the proposed columns and votes. Returns any other screen as it is, also that of an earlier release. */
 export async function agreeToColumns(browser: Browser, screen: Reply): Promise<Reply> {
-  if (!screen.text.includes('name="does" value="columns"')) return screen
-  const votes = await pressButton(browser, screen, 'columns', proposedAnswers(screen))
-  const next = await pressButton(browser, votes, 'votes', {
-    weighted: /value="\d+" selected/.test(votes.text) ? 'yes' : 'no',
-  })
-  return next.text.includes('name="does" value="lines"')
-    ? pressButton(browser, next, 'lines', proposedAnswers(next))
-    : next
+  let shown = screen
+  for (const does of ['columns', 'votes', 'lines']) {
+    if (!shown.text.includes(`name="does" value="${does}"`)) continue
+    const weighted = /value="\d+" selected/.test(shown.text) ? 'yes' : 'no'
+    shown = await pressButton(browser, shown, does, does === 'votes' ? { weighted } : proposedAnswers(shown))
+  }
+  return shown
 }
 
 /** Uploads a list of voters, agrees to the proposals, and returns the preview. */

@@ -51,6 +51,5 @@ function isUnchosen(tag: string, html: string, at: number): boolean {
     return !kinds.some((kind) => new RegExp(`value="${kind}" (?:selected|checked)`).test(part))
   }
   if (tag.includes('"if-ticked"')) return !since('class="option"').includes('value="yes" checked')
-  if (tag.includes('"if-typed"')) return !/"typed\w*" selected/.test(since('class="optional"'))
-  return tag.includes('"paper-head"') && !html.includes('value="papers" checked')
+  return tag.includes('"if-typed"') && !/"typed\w*" selected/.test(since('class="optional"'))
 }

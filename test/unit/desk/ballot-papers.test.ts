@@ -46,7 +46,14 @@ describe('several ballot papers at the desk', () => {
         [`answer-${n}-2`, 'Ben'],
       ])
       const first = await beginDraft(browser)
-      const heads = { lists: 'papers', 'paper-1': 'Bridge', 'paper-2': 'North', 'column-2': 'Ward' }
+      const heads = {
+        lists: 'papers',
+        'paper-1': 'Bridge',
+        'paper-2': 'North',
+        'column-2': 'Ward',
+        'joins-3': 'yes',
+        'joins-4': 'yes',
+      }
       const wrong = await browser.send('draft', {
         ...first,
         ...WRITTEN,
@@ -54,7 +61,7 @@ describe('several ballot papers at the desk', () => {
         ...heads,
         does: 'check',
       })
-      assert.match(wrong.text, /At question 2, write both the column and its values/)
+      assert.match(wrong.text, /At question 2, choose one column and its values/)
       await browser.send('draft', {
         ...formFields(wrong.text),
         ...heads,

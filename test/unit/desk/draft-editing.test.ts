@@ -171,7 +171,7 @@ describe('editing a draft', () => {
     }
     assert.equal(orderAfter('up-question-2'), 'Town:b :a North:c')
     assert.equal(orderAfter('down-question-2'), 'North:c Town:a :b')
-    assert.equal(orderAfter('up-question-3', { 'paper-1': '' }), ':a :b North:c')
+    assert.equal(orderAfter('up-question-3', { 'paper-1': '' }), 'North:c :a :b')
   })
 
   it('keeps translations with their texts, and asks before it drops one', () => {

@@ -8,9 +8,9 @@ import { splitTelephone } from '../../../client/index.ts'
 import { MAX_SPARES } from '../../../core/election/rules/index.ts'
 import { companionOf, MAX_VOTERS, provisionsOf } from '../../../core/ledger/index.ts'
 import { atADesk, type Browser, PASSPHRASE as passphrase, type Reply } from '../../support/desk/desk.ts'
-import { DRAFT, dayIn, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import { DRAFT, dayIn, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { allFields, anEditor, editorOf, saveStep } from '../../support/desk/draft-editor.ts'
-import { previewList } from '../../support/desk/lists.ts'
+import { pressButton } from '../../support/desk/lists.ts'
 import { bringList } from '../../support/desk/registrar.ts'
 import { keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
 
@@ -36,20 +36,15 @@ describe('the steps of a draft', () => {
           telephone: 'Ada',
         })
         assert.deepEqual(wrong.text.match(/[\w-]+(?=-mistake">[A-Z])/g), ['telephone'])
-        await press(browser, wrong, 'check', { telephone: TELEPHONE })
+        const voters = await press(browser, wrong, 'check', { telephone: TELEPHONE })
+        const pasted = ['Name', ...Array.from({ length: 130 }, (_, i) => `Ada ${i}`)].join('\n')
+        const list = await press(browser, voters, 'check', { pasted })
+        assert.match((await pressButton(browser, list, 'take')).page, /step=ballot$/)
         const ballot = await browser.open(`publish?election=${election}`)
         assert.match(ballot.text, /href="#question-1"/)
-        const voters = await press(browser, ballot, 'check', { 'question-1': 'Rebuild it?' })
-        assert.match((await press(browser, voters, 'voters')).page, /^voters/)
-        const pasted = ['Name', ...Array.from({ length: 130 }, (_, i) => `Ada ${i}`)].join('\n')
-        const list = await previewList(browser, { election, pasted })
-        const back = await browser.send('voters', { ...formFields(list.text), election, does: 'take' })
-        assert.match(back.page, /step=voters$/)
+        const last = await press(browser, ballot, 'check', { 'question-1': 'Rebuild it?' })
         const paper = { paper: 'yes', paperPlace: 'Town hall, until 17:30' }
-        assert.match(
-          (await press(browser, await press(browser, back, 'check'), 'check', paper)).page,
-          /^publish/,
-        )
+        assert.match((await press(browser, last, 'check', paper)).page, /^publish/)
         await press(browser, await browser.open(`draft?election=${election}`), 'save', {
           'closes-date': dayIn(31),
         })

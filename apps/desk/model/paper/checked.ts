@@ -14,6 +14,7 @@ import type { Person } from '../../../office/reading/voters/directory.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
 import { readPaperCode } from '../../../office/register/turnout/paper-codes.ts'
 import type { KnownVoter } from '../../store/paper.ts'
+import { earlierAboutOf } from './search.ts'
 
 /** Returns the voters that this desk cannot check, because their names come only from another registrar. */
 export function uncheckedAmong(
@@ -24,7 +25,7 @@ export function uncheckedAmong(
   return voters.filter(({ name, about, credential, code, source }) => {
     const known = own.get(credential)
     const isScanned = code !== undefined && source === undefined
-    return !isScanned && (known?.name !== name || known.about !== about)
+    return !isScanned && (known?.name !== name || ![known.about, earlierAboutOf(known)].includes(about))
   })
 }
 

@@ -20,14 +20,16 @@ import type { DeskElection } from '../desk-election.ts'
 import { acceptedRegisters } from '../enrolment/registers.ts'
 import { changedRegisterOf } from '../spares.ts'
 import { keptRegister } from '../voters/kept-register.ts'
-import { viewList } from '../voters/list.ts'
-import { aboutOf, type RegisteredVoter } from './search.ts'
+import { acceptedList } from '../voters/list.ts'
+import { aboutOf, addressIndexes, type RegisteredVoter } from './search.ts'
 
 /**
  * The voters that this desk knows. `people` are in one of the desk's registers. `absent` are on the list of
  * voters, but in no register.
  */
-export type DeskElectorate = Electorate<RegisteredVoter>
+export interface DeskElectorate extends Electorate<RegisteredVoter> {
+  readonly absent: readonly (Electorate<RegisteredVoter>['absent'][number] & Pick<RegisteredVoter, 'about'>)[]
+}
 
 /** Caches the voters of the election that was read last. A register never changes, but it can be deleted. */
 const last = lastRead<DeskElectorate>()
@@ -91,19 +93,19 @@ async function peopleIn(
     const registered = await Promise.all([...registers].map(([uuid, path]) => readRegister(uuid, path)))
     if (register)
       registered.push(register.added.map(({ name, id = '', credentialOf }) => ({ name, id, credentialOf })))
-    const list = await listOf(election)
-    const { people, absent } =
-      list.length > 0
-        ? electorateOf(registered.flat(), list)
-        : electorateWithMissing(registered.flat(), await othersOf(election, registers).catch(() => []))
+    const list = await acceptedList(election.folder, election.journal).catch(() => undefined)
+    const address = list ? addressIndexes(list) : []
+    const { people, absent } = list
+      ? electorateOf(registered.flat(), list.voters)
+      : electorateWithMissing(registered.flat(), await othersOf(election, registers).catch(() => []))
     const voters = people.map(({ credentialOf, isSecret: _, ...person }) => ({
       ...person,
-      about: aboutOf({ ...person, others: person.listed?.others ?? [] }),
+      about: aboutOf({ ...person, others: person.listed?.others ?? [] }, address),
       credential: toHex(credentialOf()),
       ...present({ revoked: register?.status(person).revoked }),
       ...(isTicket && { isTicket }),
     }))
-    return { people: voters, absent }
+    return { people: voters, absent: absent.map((one) => ({ ...one, about: aboutOf(one, address) })) }
   }
   const changes = register?.changes.map(({ kind, state }) => [kind, state])
   return last.read(paths, read, [election.journal.voters, changes, register?.added.map(personKey)])
@@ -122,14 +124,4 @@ async function othersOf(
   const rolls = counted?.rolls.filter(({ election }) => registers.has(election)) ?? []
   const paths = [...registers.values(), ...rolls.map((roll) => registerPath(folder, counted!, roll))]
   return [...(await missingBeside(paths)), ...(await enrolledBeside(paths))]
-}
-
-/**
- * Reads the list of voters that the clerk has accepted. Returns an empty array if the list's file has been
- * deleted.
- */
-async function listOf({ folder, journal }: DeskElection): Promise<readonly Voter[]> {
-  if (journal.voters === undefined) return []
-  const view = await viewList(folder, journal.voters).catch(() => undefined)
-  return view?.list.ok ? view.list.value.voters : []
 }

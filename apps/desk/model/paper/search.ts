@@ -1,6 +1,8 @@
 /** Searches for voters by name, voter number or address. */
+import { headingsOf } from '../../../office/reading/voters/addresses/address.ts'
+import { ADDRESS_PARTS, STREET_PARTS } from '../../../office/reading/voters/addresses/address-roles.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
-import type { Voter } from '../../../office/reading/voters/voter-list.ts'
+import type { Voter, VoterList } from '../../../office/reading/voters/voter-list.ts'
 import type { Enrolled } from '../../../office/register/turnout/paper-list.ts'
 import type { KnownVoter } from '../../store/paper.ts'
 
@@ -16,10 +18,35 @@ export interface RegisteredVoter extends KnownVoter, Enrolled {
  */
 const CELLS_SHOWN = 3
 
-/** Returns the details that distinguish a voter from other people with the same name. */
-export function aboutOf({ id = '', email = '', others = [] }: Omit<Voter, 'weight'>): string {
-  const cells = [id, ...others, email].filter((cell) => cell !== '')
-  return cells.slice(0, CELLS_SHOWN).join(', ')
+type Details = Pick<Voter, 'id' | 'email' | 'others'>
+
+/** Returns the indexes, among a voter's other cells, of the home address, or else of the mailing address. */
+export function addressIndexes({ address, otherColumns }: VoterList): readonly number[] {
+  const hasHome = STREET_PARTS.some((part) => address[part]?.length) || address.line?.length
+  const headings = hasHome ? ADDRESS_PARTS.flatMap((part) => address[part] ?? []) : headingsOf(address)
+  return otherColumns.flatMap((heading, i) => (headings.includes(heading) ? [i] : []))
+}
+
+/** Returns the details that tell namesakes apart: the voter number, the whole address, and what else fits. */
+export function aboutOf({ id = '', email = '', others = [] }: Details, address: readonly number[]): string {
+  const place = address
+    .map((i) => others[i] ?? '')
+    .join(' ')
+    .replace(/\s+/g, ' ')
+    .trim()
+  return firstCells([...new Set([id, place, ...others.filter((_, i) => !address.includes(i)), email])])
+}
+
+/** Returns the details that earlier desks stored with a tick. */
+export function earlierAboutOf({ id = '', email = '', listed }: Partial<Enrolled>): string {
+  return firstCells([id, ...(listed?.others ?? []), email])
+}
+
+function firstCells(cells: readonly string[]): string {
+  return cells
+    .filter((cell) => cell !== '')
+    .slice(0, CELLS_SHOWN)
+    .join(', ')
 }
 
 /** Returns a text's `nameKey` without accents, so that "muller" finds "Müller". */

@@ -4,6 +4,7 @@ import {
   closingOf,
   countDeadlineOf,
   type ElectionRecord,
+  isRoster,
   isVoid,
   openingOf,
   provisionsOf,
@@ -40,17 +41,20 @@ export function deadlineOf(
     const unsigned = all.filter((one) => one.roll === undefined)
     return requestDeadline('roll', unsigned)
   }
+  // A meeting needs its roll when it begins, although the network accepts one until the end.
+  const beginnings = records.filter((one) => isRoster(one) && !one.roll).map(({ draft }) => draft.opensAt)
+  const ofRoll = next('plain', ...beginnings) ?? next('vital', roll(records))
   switch (id) {
     case 'publish':
       return next('plain', files.opensAt)
     case 'voters':
     case 'enrolment':
       // An exchange opens before its election, and may have a reserve.
-      return exchanges?.length ? next('plain', roll(enrolledIn(situation))) : next('vital', roll(records))
+      return exchanges?.length ? next('plain', roll(enrolledIn(situation))) : ofRoll
     case 'codes':
     case 'compare':
     case 'exchanged':
-      return next('vital', roll(records))
+      return ofRoll
     case 'return-key':
       return next('key', requestDeadline(id, records))
     case 'paper':

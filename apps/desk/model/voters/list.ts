@@ -23,7 +23,7 @@ import {
   type VoterRefusal,
 } from '../../../office/reading/voters/voter-list.ts'
 import { readVoters, type VotersFile } from '../../../office/reading/voters/voters-in.ts'
-import type { ElectionFolder, OfferedList, StoredList } from '../../store/election.ts'
+import type { ElectionFolder, Journal, OfferedList, StoredList } from '../../store/election.ts'
 import type { ListKind } from '../../store/known-columns.ts'
 
 export interface ListView {
@@ -160,4 +160,14 @@ export async function digestOf(
 ): Promise<string> {
   const content = bytes ?? (await readInput(join(path, file), VOTERS_BYTES_MAX))
   return sha256Hex(JSON.stringify([toHex(sha256(content)), Object.entries(options).sort()]))
+}
+
+/** Reads the list that the clerk has accepted; undefined if there is none, or its file is deleted. */
+export async function acceptedList(
+  folder: ElectionFolder,
+  { voters }: Journal,
+): Promise<VoterList | undefined> {
+  if (voters === undefined || !(await hasList(folder, voters))) return undefined
+  const { list } = await viewList(folder, voters)
+  return list.ok ? list.value : undefined
 }

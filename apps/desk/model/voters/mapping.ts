@@ -69,7 +69,7 @@ export async function rememberColumns(desk: DeskFolder, kind: ListKind, layout: 
 /** Proposes the columns of the election's own list, or else remembered ones, if the file has their headings. */
 export async function proposedList(
   desk: DeskFolder,
-  { folder, journal: { voters } }: DeskElection,
+  { folder, journal: { voters } }: Pick<DeskElection, 'folder' | 'journal'>,
   kind: ListKind,
   { file, options: stated }: OfferedList,
 ): Promise<OfferedList> {

@@ -7,7 +7,7 @@ import type { DeskElection } from '../situation.ts'
 
 /** Replaces the offered list. Deletes the file of the rejected one, because it holds people's data. */
 export async function offer(
-  { folder, journal }: DeskElection,
+  { folder, journal }: Pick<DeskElection, 'folder' | 'journal'>,
   offered: Journal['offered'],
 ): Promise<undefined> {
   const { voters } = await folder.journal.change((before) => ({ ...before, offered }))

@@ -1,4 +1,5 @@
 /** Draws the form of each step of a draft, and reads the submitted form. */
+
 import { randomUUID } from 'node:crypto'
 import { present } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
@@ -7,19 +8,28 @@ import type { Html } from '../../../office/html.ts'
 import { translationsAmong } from '../../../office/reading/drafts/translations.ts'
 import { translatableTexts } from '../../model/draft.ts'
 import { suggestedFor, withSuggested } from '../../model/draft-editing.ts'
-import { type DraftContent, draftContent, questionOf, TEMPLATES, templatesFor } from '../../store/draft.ts'
+import {
+  type DraftContent,
+  draftContent,
+  NEW_HEAD,
+  NO_HEAD,
+  questionOf,
+  TEMPLATES,
+  templatesFor,
+} from '../../store/draft.ts'
 import { organiserHtml, pictureIn, uploading } from '../appearance/parts.ts'
 import type { Form } from '../forms.ts'
-import { actions, type Content, facts, paragraph, remark } from '../frame/components.ts'
+import { actions, block, type Content, facts, heading, paragraph, remark } from '../frame/components.ts'
 import { button, electionForm, field, hidden, selectField } from '../frame/fields.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
-import { paperHeadsFrom } from '../series/draft.ts'
-import { accessField, exchangeFrom, groupsFrom, townFields, votersFields } from './more-fields.ts'
+import { paperHeadFrom } from '../series/draft.ts'
+import { listFields } from '../voters/mapping/steps.ts'
+import { accessField, exchangeFrom, groupsFrom, papersFrom, townFields, votersFields } from './more-fields.ts'
 import { questionOrder } from './order.ts'
 import { type ProvisionsView, provisionFields, provisionsFrom } from './provision-fields.ts'
 import { questionFrom, questionPart } from './question.ts'
 import { withAbstention } from './rule-fields.ts'
-import { quorumFields, quorumFrom } from './share-fields.ts'
+import { quorumFields, quorumFrom, scaleField } from './share-fields.ts'
 import type { FormStep } from './steps.ts'
 import { DROP_TRANSLATIONS, translationFields, translationsFrom, translationsHtml } from './translations.ts'
 
@@ -43,11 +53,8 @@ interface StepForm {
 
 const FORMS: Readonly<Record<FormStep, StepForm>> = {
   details: { draw: detailFields, read: detailsFrom },
+  voters: { draw: electorateFields, read: electorateFrom },
   ballot: { draw: ballotFields, read: ballotFrom },
-  voters: {
-    draw: listFields,
-    read: (form, draft) => ({ ...quorumFrom(form), exchange: exchangeFrom(form, draft) }),
-  },
   letters: { draw: provisionFields, read: (form, draft, { voters }) => provisionsFrom(form, draft, voters) },
 }
 
@@ -68,7 +75,9 @@ export function draftForm(texts: Texts, view: DraftView): Html {
     actions(button(texts.continue, 'check'), button(texts.save, 'save', 'secondary')),
     paragraph('', { role: 'status', id: 'saving', 'data-saved': texts.saved, 'data-unsaved': texts.unsaved }),
   ]
-  return electionForm('draft', draft.uuid, content, { 'data-saves': 'saving', ...uploading(texts) })
+  // The list of voters is sent with a button, because it leads away from the step's other fields.
+  const uploads = step === 'voters' ? { enctype: 'multipart/form-data' } : uploading(texts)
+  return electionForm('draft', draft.uuid, content, { 'data-saves': 'saving', ...uploads })
 }
 
 /**
@@ -138,37 +147,46 @@ function ballotFields(texts: Texts, view: DraftView): Content {
     selectField({ name: 'template', label: texts.editor.kind, chosen: 'one', options }),
     actions(button(texts.draft.addQuestion, 'add-question', 'secondary')),
     !hasRules && remark(texts.decision.noRules),
-    draft.corrects === undefined && votersFields(texts, draft, errors, hasRules),
+    draft.paperHeads && hidden('lists', 'papers'),
     translationsHtml(texts, draft),
   ]
 }
 
 /** Reads the ballot. Adds, removes or moves a question or an answer at the press of a button. */
-function ballotFrom(form: Form, draft: DraftContent, { texts, hasRules }: Context): Partial<DraftContent> {
+function ballotFrom(form: Form, _draft: DraftContent, { texts, hasRules }: Context): Partial<DraftContent> {
   const papers = questionOrder(form)
   const questions = papers
     .flatMap((paper) => paper.questions)
     .map((one) => questionFrom(withAbstention(form, texts), one, texts.tag))
   const template = TEMPLATES.find((one) => one === form.text('template')) ?? 'one'
   if (form.text('does') === 'add-question') questions.push(questionOf(template, texts.draft, hasRules))
-  const heads = papers.flatMap((paper) => paper.questions.map((_, i) => (i === 0 ? paper.head : undefined)))
-  const numbers = questions.map((_, i) => heads[i])
-  return { questions, paperHeads: paperHeadsFrom(form, numbers), electorates: groupsFrom(form, draft) }
+  if (form.text('lists') !== 'papers') return { questions, paperHeads: undefined }
+  const heads = papers.flatMap((paper) =>
+    paper.questions.map((_, i) => (i === 0 ? paperHeadFrom(form, paper.head) : NO_HEAD)),
+  )
+  return { questions, paperHeads: questions.map((_, i) => heads[i] ?? NEW_HEAD) }
 }
 
-function listFields(texts: Texts, { draft, errors, hasRules, voters }: DraftView): Content {
-  const t = texts.draft
-  const importing = [
-    voters === undefined ? paragraph(t.importNow) : facts([[texts.voters.count, voters]]),
-    actions(
-      button(voters === undefined ? texts.elections.tasks.voters : texts.voters.title, 'voters', 'secondary'),
-    ),
-  ]
+function electorateFields(texts: Texts, { draft, errors, hasRules, voters }: DraftView): Content {
+  const list =
+    voters === undefined
+      ? [paragraph(texts.draft.importNow), listFields(texts, errors)]
+      : [facts([[texts.voters.count, voters]]), actions(button(texts.voters.title, 'voters', 'secondary'))]
+  const hasList = voters !== undefined && draft.electorates === undefined
   return [
-    (draft.electorates ?? draft.paperHeads)
-      ? facts([[texts.elections.tasks.voters, texts.elections.obstacles['not-published']]])
-      : importing,
+    draft.corrects === undefined && votersFields(texts, draft, errors, hasRules),
+    block({ class: 'one-list' }, [heading(texts.voters.title), list]),
     accessField(texts, draft, errors),
     hasRules && quorumFields(texts, draft, errors),
+    hasRules && (!hasList || draft.weightScale !== undefined) && scaleField(texts, draft.weightScale, errors),
   ]
+}
+
+function electorateFrom(form: Form, draft: DraftContent): Partial<DraftContent> {
+  return {
+    ...quorumFrom(form),
+    exchange: exchangeFrom(form, draft),
+    electorates: groupsFrom(form, draft),
+    paperHeads: papersFrom(form, draft),
+  }
 }

@@ -1,13 +1,22 @@
 /** The fields of a draft that most clerks leave unchanged: groups of voters, log-ins and the time zone. */
 
+import { unicodeJson, utf8 } from '../../../../core/base/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
 import { machineTimeZone } from '../../../office/local-time.ts'
-import { ACCESSES, accessOf, type DraftContent, groupNames, linesOf } from '../../store/draft.ts'
+import {
+  ACCESSES,
+  accessOf,
+  type DraftContent,
+  draftContent,
+  groupNames,
+  linesOf,
+  NEW_HEAD,
+} from '../../store/draft.ts'
 import type { DeskSettings } from '../../store/folder.ts'
 import type { Form } from '../forms.ts'
 import { block, details, paragraph, stack } from '../frame/components.ts'
-import { choices, field, foldedFields, labelFor, select } from '../frame/fields.ts'
+import { choices, field, foldedFields, hidden, labelFor, select } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import type { FieldErrors } from '../page.ts'
 
@@ -30,14 +39,22 @@ export function votersFields(
   const ofOneList = draft.paperHeads === undefined ? 'one' : 'papers'
   const value = draft.electorates === undefined ? ofOneList : 'several'
   const names = groupNames(draft).join('\n')
-  const fields = [
+  return stack([
+    // An autosave drops the papers while another answer is chosen. This field brings them back.
+    hidden('heads', JSON.stringify(draft.paperHeads ?? [])),
     choices({ name: 'lists', legend: t.whoVotes, value, options }),
     block(
       { class: 'groups' },
       field({ name: 'groups', label: t.groupNames, hint: t.groupNamesHint, value: names, lines: 5 }, errors),
     ),
-  ]
-  return foldedFields(t.divide, fields, value !== 'one')
+  ])
+}
+
+/** Reads whether there are several ballot papers, and returns a head for each question if so. */
+export function papersFrom(form: Form, draft: DraftContent): DraftContent['paperHeads'] {
+  if (form.text('lists') !== 'papers') return undefined
+  const shown = draftContent.safeParse({ uuid: '', paperHeads: unicodeJson(utf8(form.text('heads'))) }).data
+  return draft.paperHeads ?? draft.questions.map((_, i) => shown?.paperHeads?.[i] ?? NEW_HEAD)
 }
 
 /** Reads the names of the groups. If the draft's file has further settings for a group, they are kept. */

@@ -62,19 +62,13 @@ export function questionOrder(form: Form): readonly PaperOrder[] {
   const questions =
     verb === 'remove' ? before.filter((one) => one !== item) : swapped(before, before.indexOf(item), step)
   if (questions !== undefined) return papers.with(at, { head, questions })
-  const moved = swapped(papers, at, step)
-  // Behind another paper, a paper without a head would become a part of it.
-  return moved?.slice(1).every((paper) => hasHead(form, paper.head)) ? moved : papers
-}
-
-function hasHead(form: Form, number: number): boolean {
-  return ['paper', 'column', 'values'].some((name) => form.text(`${name}-${number}`) !== '')
+  return swapped(papers, at, step) ?? papers
 }
 
 function papersIn(form: Form): readonly PaperOrder[] {
   const papers: { head: number; questions: number[] }[] = []
   for (const number of numbersIn(form, 'question')) {
-    if (papers.length === 0 || (hasHead(form, number) && form.text('lists') === 'papers'))
+    if (papers.length === 0 || (form.text(`joins-${number}`) === '' && form.text('lists') === 'papers'))
       papers.push({ head: number, questions: [] })
     papers.at(-1)!.questions.push(number)
   }

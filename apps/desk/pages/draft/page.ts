@@ -10,6 +10,9 @@ import { draftProblems } from '../../model/draft.ts'
 import { isSent, saveDraft } from '../../model/draft-editing.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { surroundingsOf, takesEndings, takesLots, takesRules } from '../../model/surroundings.ts'
+import { acceptedList } from '../../model/voters/list.ts'
+import { offer } from '../../model/voters/offer.ts'
+import { wardColumns } from '../../model/voters/wards.ts'
 import { proofreaderOf } from '../../store/checks.ts'
 import type { DraftContent } from '../../store/draft.ts'
 import { filesForForm } from '../../store/draft-files.ts'
@@ -33,6 +36,7 @@ import {
 } from '../page.ts'
 import { markedDraft } from '../practice/mark.ts'
 import { previewFrame } from '../trial/voters-page.ts'
+import { uploadedList } from '../voters/mapping/steps.ts'
 import { type DraftView, draftForm, draftFrom, placeOf } from './form.ts'
 import { focusAfter } from './order.ts'
 import { type Amended, withPasted } from './paste.ts'
@@ -47,6 +51,11 @@ export const draftPage: Page = electionPage({
     const draft = await election.folder.draft.read()
     if (isSent(election, draft, request.now)) return fixed(request, election)
     const { step, into, check } = request.query
+    // A meeting has one form, and its review follows the list.
+    if (draft.meeting)
+      return {
+        goTo: linkTo('new-meeting', { draft: draft.uuid, ...(step === 'ballot' && { review: 'yes' }) }),
+      }
     const faulty = check === undefined ? undefined : await firstFaulty(request, draft)
     const errors = (step === 'ballot' && refusedPictures.get(election.folder.path)) || {}
     return writing(request, election, { draft, ...(faulty ?? { ...placeOf(step, into), errors }) })
@@ -84,6 +93,7 @@ async function writing(
 ): Promise<Screen> {
   const { texts } = request
   const { draft, errors, step = 'details', into } = shown
+  const list = step === 'ballot' && draft.paperHeads ? await acceptedList(folder, journal) : undefined
   const form = draftForm(texts, {
     version: versionOf(draft),
     ...shown,
@@ -93,6 +103,7 @@ async function writing(
     hasEndings: await takesEndings(request),
     printers: await printersOf(request, draft),
     voters: journal.voters?.voters,
+    wards: list && wardColumns(list),
   })
   const hasPreview = step === 'details' || step === 'ballot'
   return {
@@ -166,7 +177,9 @@ async function onward(
   const { uuid } = election
   const [does, language = ''] = form.text('does').split('-')
   if (does === 'look') return { goTo: linkTo('draft-look', { election: uuid }) }
-  if (does === 'voters') return { goTo: linkTo('voters', { election: uuid }) }
+  const offered = draft.electorates ? undefined : await uploadedList(request, election, 'voters', form)
+  if (offered) await offer(election, offered)
+  if (offered || does === 'voters') return { goTo: linkTo('voters', { election: uuid }) }
   if (does === 'translate') return { goTo: linkTo('draft', { election: uuid, into: language }) }
   if (does !== 'check') return undefined
   const { step = 'letters', into } = placeOf(form.text('step'), form.text('into'))

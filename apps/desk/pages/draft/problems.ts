@@ -39,8 +39,8 @@ const NUMBERED = ['question-empty', 'answer-empty', 'answers-same', 'answers-few
 export function stepOf({ field: [key = 'questions'] = [] }: Problem): FormStep {
   const isAmong = (...keys: readonly string[]): boolean => keys.includes(`${key}`)
   if (isAmong('name', 'description', 'telephone', 'opensAt', 'closesAt')) return 'details'
-  if (isAmong('questions', 'paperHeads', 'electorates', 'translations')) return 'ballot'
-  return isAmong('exchange', 'quorum', 'eligible', 'weightScale') ? 'voters' : 'letters'
+  if (isAmong('questions', 'paperHeads', 'translations')) return 'ballot'
+  return isAmong('electorates', 'exchange', 'quorum', 'eligible', 'weightScale') ? 'voters' : 'letters'
 }
 
 /** Returns the first message for each form field that has a problem. */

@@ -7,13 +7,15 @@ import { textOf } from '../../../office/message.ts'
 import { nameOf } from '../../../office/names.ts'
 import type { PublicationPlan } from '../../../office/plans/drafts/plan.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
+import { allot } from '../../../office/register/rolls/series/allot.ts'
 import { draftProblems, lacksEligible } from '../../model/draft.ts'
 import { planDraft, sendDraft } from '../../model/publication.ts'
-import type { DeskElection } from '../../model/situation.ts'
+import { type DeskElection, loadElection } from '../../model/situation.ts'
 import { mayKeepLetters } from '../../model/spares.ts'
 import { surroundingsOf } from '../../model/surroundings.ts'
 import { lacksFiles } from '../../model/tasks/before.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
+import { acceptedList } from '../../model/voters/list.ts'
 import { keepProofreader, proofreaderOf } from '../../store/checks.ts'
 import { accessOf, type DraftContent, groupNames, profilesOf } from '../../store/draft.ts'
 import { draftDocumentLink, plannedLook } from '../appearance/shown.ts'
@@ -33,7 +35,7 @@ import {
   type PageResponse,
   type Redirect,
 } from '../page.ts'
-import { eachPaperHtml } from '../series/parts.ts'
+import { allotmentHtml, eachPaperHtml } from '../series/parts.ts'
 import { draftWords, warningsHtml } from './preview.ts'
 import { stepLink, stepsHtml } from './steps.ts'
 import { warningsOf } from './warnings.ts'
@@ -44,7 +46,8 @@ async function review(request: PageRequest, election: DeskElection, form?: Form)
   const { texts, now } = request
   const t = texts.publish
   const { uuid, folder, journal, situation } = election
-  if (election.members.length > 0 || election.poll !== undefined) return onward(election)
+  if (election.poll !== undefined) return onward((await loadElection(request, election.poll)) ?? election)
+  if (election.members.length > 0) return onward(election)
   if (form?.names.includes('proofreader')) await keepProofreader(folder, form.text('proofreader'))
   const { draft, plan } = await planDraft(request, election)
   // An interrupted publication must go on with the same draft, even if an earlier desk checked less.
@@ -61,7 +64,13 @@ async function review(request: PageRequest, election: DeskElection, form?: Form)
     return { title, body: [steps, paragraph(t.refused), reasonHtml(texts, reason, exact)] }
   }
   const next = stepLink(uuid, 'review')
-  const summary = [steps, await planHtml(request, election, draft, plan.value)]
+  const series = plan.value.papers?.series
+  const voters = series && !journal.isPublishing ? await acceptedList(folder, journal) : undefined
+  const allotment = series && voters && allot(series, voters)
+  const wards = allotment && allotmentHtml(texts, series, { ...allotment, doubts: [] })
+  if (allotment?.faults.length) return { title, body: [steps, wards] }
+  const doubts = (allotment?.doubts ?? []).map((message) => ({ code: 'values-unused', message }))
+  const summary = [steps, wards, await planHtml(request, election, draft, plan.value)]
   if (situation.administrator === undefined)
     return {
       title,
@@ -70,7 +79,7 @@ async function review(request: PageRequest, election: DeskElection, form?: Form)
   const { poll } = plan.value
   const signing: Signing<PublicationPlan> = {
     title,
-    plan: plan.value,
+    plan: { ...plan.value, warnings: [...doubts, ...(plan.value.warnings ?? [])] },
     summary,
     more: await moreHtml(texts, election),
     button: poll ? t.publishGroups({ count: poll.names.length }) : t.publish,

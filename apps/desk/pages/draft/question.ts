@@ -28,7 +28,7 @@ import type { Form } from '../forms.ts'
 import { actions, block, heading, remark, stack } from '../frame/components.ts'
 import { button, checkbox, field, fieldGroup, foldedFields, hidden, rowButton } from '../frame/fields.ts'
 import type { FieldErrors } from '../page.ts'
-import { paperFields } from '../series/draft.ts'
+import { type PaperFieldsView, paperFields } from '../series/draft.ts'
 import { answerOrder } from './order.ts'
 import { pasteFields } from './paste.ts'
 import { type Place, shownNumber } from './problems.ts'
@@ -45,7 +45,7 @@ import {
   rareDecisionFields,
 } from './rule-fields.ts'
 
-export interface QuestionsView extends FilesView {
+export interface QuestionsView extends FilesView, Pick<PaperFieldsView, 'wards'> {
   /** Whether the network's protocol version has rules and files. If not, the form has no fields for them. */
   readonly hasRules: boolean
   /** Whether a lot can decide the ties of rankings and grades. */
@@ -80,7 +80,7 @@ export function questionPart(texts: Texts, i: number, view: QuestionsView): Html
     ]),
   )
   return fieldGroup(heading(count === 1 ? t.question : t.questionOf({ number })), [
-    hasRules && paperFields(texts, draft, number, errors),
+    hasRules && paperFields(texts, view, number),
     field({ name: `question-${number}`, label: t.questionText, value: asked.question, lines: 2 }, errors),
     hidden(`unshown-${number}`, JSON.stringify(asked, UNSHOWN[isCounted(asked) ? 'counted' : 'plain'])),
     answers,

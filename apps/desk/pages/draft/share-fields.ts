@@ -12,7 +12,7 @@ import {
 import { type DraftContent, fieldsIn, storedNumber, textIn } from '../../store/draft.ts'
 import type { Form } from '../forms.ts'
 import { block } from '../frame/components.ts'
-import { checkbox, field, foldedFields, selectField } from '../frame/fields.ts'
+import { COUNT, checkbox, field, foldedFields, selectField } from '../frame/fields.ts'
 import type { FieldErrors } from '../page.ts'
 
 /** The options of a share's list, each with the words that it puts into the draft. */
@@ -109,7 +109,7 @@ export function shareFrom(form: Form, name: string): string | undefined {
 /** Draws the fields for the election's quorum, and for the number of people who may vote. */
 export function quorumFields(
   texts: Texts,
-  { quorum, eligible, exchange, weightScale }: DraftContent,
+  { quorum, eligible, exchange }: DraftContent,
   errors: FieldErrors,
 ): Html {
   const t = texts.decision
@@ -122,12 +122,18 @@ export function quorumFields(
       { name: 'eligible-weight', label: t.weight, hint: t.weightHint, value: textIn(weight), more },
       errors,
     ),
-    field({ name: 'weightScale', ...t.weightScale, value: textIn(weightScale), more }, errors),
   ]
-  return foldedFields(t.turnout, fields, (quorum ?? eligible ?? exchange ?? weightScale) !== undefined)
+  return foldedFields(t.turnout, fields, (quorum ?? eligible ?? exchange) !== undefined)
 }
 
-/** Reads the fields that `quorumFields` draws. */
+/** Draws the field for the parts of one vote. Only an administrator without the list of voters needs it. */
+export function scaleField({ decision: t }: Texts, scale: unknown, errors: FieldErrors): Html {
+  const value = textIn(scale)
+  const input = field({ name: 'weightScale', ...t.weightScale, value, ...COUNT }, errors)
+  return foldedFields(t.withoutList, input, value !== '')
+}
+
+/** Reads the fields that `quorumFields` and `scaleField` draw. */
 export function quorumFrom(form: Form): Pick<DraftContent, 'quorum' | 'eligible' | 'weightScale'> {
   const quorum = shareFrom(form, 'quorum')
   const [people, weight, scale] = ['eligible', 'eligible-weight', 'weightScale'].map((name) =>

@@ -4,7 +4,7 @@ import { type Html, html } from '../../../office/html.ts'
 import { link, list } from '../frame/components.ts'
 import { linkTo } from '../page.ts'
 
-export const STEPS = ['details', 'ballot', 'voters', 'letters', 'review'] as const
+export const STEPS = ['details', 'voters', 'ballot', 'letters', 'review'] as const
 export type Step = (typeof STEPS)[number]
 /** The steps with a form. The review is the page that publishes the draft. */
 export type FormStep = Exclude<Step, 'review'>

@@ -1,4 +1,7 @@
-/** The page that publishes a new meeting. Its roster then has the tasks of an ordinary election. */
+/**
+ * The page that publishes a new meeting. Its roster then has the tasks of an ordinary election. If the clerk
+ * brings the list of members, a draft keeps the list and the form's fields until the meeting is published.
+ */
 
 import { isUuid } from '../../../../core/election/index.ts'
 import {
@@ -14,22 +17,29 @@ import { signPublication } from '../../../office/plans/drafts/publish.ts'
 import { planMeeting } from '../../../office/plans/meeting/drafts.ts'
 import { USUAL_MOTIONS } from '../../../office/plans/meeting/limits.ts'
 import { wholeIn } from '../../../office/reading/drafts/shares.ts'
+import { finerScale } from '../../../office/reading/voters/scale.ts'
 import { draftProblems } from '../../model/draft.ts'
+import { deleteDraft, suggestedFor } from '../../model/draft-editing.ts'
 import { planContext, takesRules } from '../../model/surroundings.ts'
+import { copyVoters } from '../../model/voters/copy-voters.ts'
+import { acceptedList } from '../../model/voters/list.ts'
+import { offer } from '../../model/voters/offer.ts'
 import { NO_DRAFT } from '../../store/draft.ts'
 import { filesForForm } from '../../store/draft-files.ts'
+import { ElectionFolder } from '../../store/election.ts'
 import { heldKey } from '../../store/keys.ts'
 import { organiserFile } from '../../store/profile.ts'
 import { organiserHtml, pictureIn } from '../appearance/parts.ts'
 import { plannedLook } from '../appearance/shown.ts'
 import { draftWords } from '../draft/preview.ts'
 import { fieldErrors } from '../draft/problems.ts'
+import { scaleField } from '../draft/share-fields.ts'
 import { newId } from '../elections/new.ts'
 import { rulesHtml } from '../elections/rules.ts'
 import { ballotHtml, termsHtml } from '../elections/terms.ts'
 import { type Form, formOf, withFields } from '../forms.ts'
-import { actions, details, largePanel, paragraph, remark } from '../frame/components.ts'
-import { button, COUNT, checkbox, field, hidden, hiddenFields, postForm } from '../frame/fields.ts'
+import { actions, details, heading, largePanel, paragraph, remark } from '../frame/components.ts'
+import { button, COUNT, checkbox, field, fileForm, hidden, hiddenFields, postForm } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { problemHtml } from '../frame/problem.ts'
 import { PLAN_FIELD, type Signing, signingPage } from '../frame/signing.ts'
@@ -44,12 +54,18 @@ import {
   type Screen,
 } from '../page.ts'
 import { markedName } from '../practice/mark.ts'
+import { listFields, uploadedList } from '../voters/mapping/steps.ts'
 
 export const newMeetingPage: Page = {
   path: 'new-meeting',
   show: async (request) => {
-    const { from, sent } = request.query
+    const { from, sent, draft = '' } = request.query
     if (sent !== undefined) return outcomeOf(request, sent)
+    const stored = isUuid(draft) && (await new ElectionFolder(request.folder, draft).draft.read()).meeting
+    if (stored) {
+      const form = withFields(formOf(new FormData()), { ...stored, election: draft })
+      return request.query.review ? checked(request, form) : screenOf(request, form)
+    }
     const fields = from === undefined ? {} : await copiedFields(request, from)
     const { title, refused } = request.texts.editor.copy
     return fields
@@ -60,11 +76,26 @@ export const newMeetingPage: Page = {
 }
 
 const NUMBERS = [
-  { name: 'motions', min: 1, max: MAX_SERIES, usual: USUAL_MOTIONS },
-  { name: 'leastVoters', min: MIN_EARLY_VOTERS, max: MAX_VOTERS, usual: MIN_EARLY_VOTERS },
-  { name: 'spares', min: 0, max: MAX_SPARES, usual: 20 },
-  { name: 'weightScale', min: 1, max: MAX_WEIGHT_SCALE, usual: 1 },
+  { name: 'motions', min: 1, max: MAX_SERIES },
+  { name: 'leastVoters', min: MIN_EARLY_VOTERS, max: MAX_VOTERS },
+  { name: 'spares', min: 0, max: MAX_SPARES },
+  { name: 'weightScale', min: 1, max: MAX_WEIGHT_SCALE },
 ] as const
+
+/** The values of empty fields. A long list of members gets more spares. */
+const USUAL = { motions: USUAL_MOTIONS, leastVoters: MIN_EARLY_VOTERS, spares: 20, weightScale: 1 }
+
+/** The fields that neither the draft nor the review keeps. */
+const UNKEPT = ['passphrase', 'username', 'list', 'pasted', 'does', 'at', PLAN_FIELD]
+
+function typedIn(form: Form): Record<string, string> {
+  return Object.fromEntries(
+    form.names.filter((one) => !UNKEPT.includes(one)).map((one) => [one, form.text(one)]),
+  )
+}
+
+const draftFolder = ({ folder }: PageRequest, form: Form): ElectionFolder =>
+  new ElectionFolder(folder, form.text('election'))
 
 /** Returns a published meeting as the fields of the form, without its times; undefined if it is unknown. */
 async function copiedFields(
@@ -79,7 +110,7 @@ async function copiedFields(
     motions: `${series.motions}`,
     leastVoters: `${provisions.closing?.leastVoters ?? MIN_EARLY_VOTERS}`,
     spares: `${provisions.spares ?? 0}`,
-    weightScale: `${rules?.weightScale ?? 1}`,
+    weightScale: `${rules?.weightScale ?? ''}`,
     oneBallot: provisions.oneBallot ? 'yes' : '',
   }
 }
@@ -92,13 +123,14 @@ async function screenOf(request: PageRequest, form: Form, errors: FieldErrors = 
   if (!(await heldKey(request.folder, 'administrator')))
     return { ...frame, body: paragraph(texts.elections.obstacles['not-administrator']) }
   const labels = {
-    ...texts.provisions,
     motions: t.motions,
-    weightScale: texts.decision.weightScale,
     leastVoters: { ...texts.provisions.leastVoters, label: t.leastVoters },
   }
   const { organiser } = await organiserFile(request.folder).read()
   const files = await filesForForm({ organiser }, request.folder.path)
+  const { voters } = isUuid(form.text('election')) ? await draftFolder(request, form).journal.read() : {}
+  const spares = { name: 'spares', label: texts.provisions.spares.label, hint: t.sparesHint, ...COUNT }
+  const scale = form.text('weightScale')
   const fields = [
     organiserHtml(organiser, pictureIn(files.get(`logo ${organiser?.logo}`))),
     isUuid(form.text('election')) ? hidden('election', form.text('election')) : newId(),
@@ -107,17 +139,45 @@ async function screenOf(request: PageRequest, form: Form, errors: FieldErrors = 
       timeFields(texts, { name, ...t[name], value: timeFrom(form, name) }, errors),
     ),
     remark(texts.draft.ownClocks({ zone: formatOf(texts).zone(machineTimeZone()) })),
-    NUMBERS.map(({ name, usual }) =>
-      field({ name, ...labels[name], value: form.text(name) || `${usual}`, ...COUNT }, errors),
+    (['motions', 'leastVoters'] as const).map((name) =>
+      field({ name, ...labels[name], value: form.text(name) || `${USUAL[name]}`, ...COUNT }, errors),
     ),
     checkbox('oneBallot', texts.provisions.options.oneBallot, form.text('oneBallot') === 'yes'),
+    heading(texts.voters.title),
+    voters
+      ? [
+          paragraph(texts.voters.taken({ count: voters.voters })),
+          details(texts.voters.replace, listFields(texts, errors)),
+        ]
+      : [paragraph(texts.draft.importNow), listFields(texts, errors)],
+    field({ ...spares, value: form.text('spares') }, errors),
+    (voters === undefined || scale !== '') && scaleField(texts, scale, errors),
     actions(button(texts.continue)),
   ]
-  return { ...frame, body: [paragraph(t.story), postForm('new-meeting', fields)] }
+  return { ...frame, body: [paragraph(t.story), fileForm('new-meeting', fields)] }
 }
 
 async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
+  const folder = draftFolder(request, form)
+  const own = { folder, journal: await folder.journal.read() }
+  const offered = await uploadedList(request, own, 'voters', form)
+  if (offered) await offer(own, offered)
+  // A signature changes no field, and deletes the draft.
+  if (offered || (form.text(PLAN_FIELD) === '' && (await folder.hasDraft())))
+    await folder.draft.change((draft) => ({
+      ...draft,
+      name: markedName(request, form.text('name')),
+      meeting: typedIn(form),
+    }))
+  return checked(request, form)
+}
+
+/** Shows the form's mistakes, or else the list that waits for the clerk, or else the review. */
+async function checked(request: PageRequest, form: Form): Promise<PageResponse> {
   const { texts, now } = request
+  const folder = draftFolder(request, form)
+  const journal = await folder.journal.read()
+  const { voters = [] } = (await acceptedList(folder, journal)) ?? {}
   const basics = {
     name: markedName(request, form.text('name')),
     opensAt: timeFrom(form, 'opens'),
@@ -130,14 +190,18 @@ async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
   const errors = Object.fromEntries(ofDraft.filter(([name]) => form.names.includes(name)))
   const look = await organiserFile(request.folder).read()
   const file: Record<string, unknown> = { ...basics, ...look, oneBallot: form.text('oneBallot') === 'yes' }
-  for (const { name, min, max, usual } of NUMBERS) {
-    const number = wholeIn(form.names.includes(name) ? form.text(name) : usual) ?? -1
+  const { spares = 0 } = suggestedFor({ ...NO_DRAFT, uuid: '', ...basics }, voters.length)
+  const usual = { ...USUAL, spares: Math.max(USUAL.spares, Number(spares)) }
+  for (const { name, min, max } of NUMBERS) {
+    const number = wholeIn(form.text(name) || usual[name]) ?? -1
     if (number < min || number > max) errors[name] = texts.numberRange({ min, max })
     if (number > 0) file[name] = number
   }
   if (Object.keys(errors).length > 0 || form.text('does') === 'back') return screenOf(request, form, errors)
+  if (journal.offered) return { goTo: linkTo('voters', { election: folder.uuid }) }
+  file.weightScale = Number(finerScale(voters, BigInt(Number(file.weightScale))) ?? file.weightScale)
   try {
-    return await review(request, file, form)
+    return await review(request, file, form, voters.length)
   } catch (error) {
     const screen = await screenOf(request, form)
     return { ...screen, body: [largePanel(problemHtml(texts, error)), screen.body] }
@@ -145,25 +209,35 @@ async function submit(request: PageRequest, form: Form): Promise<PageResponse> {
 }
 
 /** Shows and signs the roster. Its nonce and its earliest closing come from the form, so that the plan stays the same. */
-async function review(request: PageRequest, file: object, form: Form): Promise<PageResponse> {
+async function review(
+  request: PageRequest,
+  file: Readonly<Record<string, unknown>>,
+  form: Form,
+  voters: number,
+): Promise<PageResponse> {
   const { texts } = request
   const now = Math.min(Number(form.text('at')) || request.now, request.now)
   const context = await planContext(request, file, request.folder.path)
   const plan = planMeeting(file, { ...context, now, newUuid: () => form.text('election') })
   const draft = plan.content.drafts[0]!
-  if ((await request.network!.election(draft.uuid)).value)
+  const next = linkTo('new-meeting', { sent: draft.uuid })
+  if (request.work.at(next)?.state === 'running') return { goTo: next }
+  if ((await request.network!.election(draft.uuid)).value) {
+    // The desk may have stopped just after publishing. Only a submitted form changes files.
+    if (!request.query.review) await finishDraft(request, form, draft.uuid)
     return { goTo: linkTo('publish-files', { election: draft.uuid }) }
+  }
   const record = { ...draft, draft, administrator: context.administrator }
-  const typed = form.names.filter((name) => !['passphrase', 'username', PLAN_FIELD].includes(name))
-  const fields = { ...Object.fromEntries(typed.map((name) => [name, form.text(name)])), at: `${now}` }
+  const fields = { ...typedIn(form), at: `${now}` }
   const signing: Signing<PublicationPlan> = {
     title: texts.draft.steps.review,
     plan,
     summary: [
       ballotHtml(await draftWords(texts), record, plannedLook(draft)),
       termsHtml(texts, record, [
-        [texts.meeting.motions.label, form.text('motions')],
-        [texts.meeting.leastVoters, form.text('leastVoters')],
+        voters > 0 && [texts.voters.count, voters],
+        [texts.meeting.motions.label, `${file.motions}`],
+        [texts.meeting.leastVoters, `${file.leastVoters}`],
       ]),
     ],
     more: [
@@ -173,10 +247,21 @@ async function review(request: PageRequest, file: object, form: Form): Promise<P
     button: texts.meeting.publish,
     path: 'new-meeting',
     fields,
-    sign: signPublication,
-    next: linkTo('new-meeting', { sent: draft.uuid }),
+    sign: async (approved, session) => {
+      await signPublication(approved, session)
+      await finishDraft(request, form, draft.uuid)
+    },
+    next,
   }
   return signingPage(request, signing, form)
+}
+
+/** Gives the draft's list to the published roster, and deletes the draft. */
+async function finishDraft(request: PageRequest, form: Form, roster: string): Promise<void> {
+  const folder = draftFolder(request, form)
+  if ((await folder.draft.read()).meeting === undefined) return
+  await copyVoters(folder, new ElectionFolder(request.folder, roster))
+  await deleteDraft(request.folder, folder, [])
 }
 
 function outcomeOf(request: PageRequest, sent: string): PageResponse {

@@ -20,6 +20,7 @@ import {
   linkButton,
   paragraph,
   remark,
+  withLink,
 } from '../frame/components.ts'
 import { button, field, fileForm, VERBATIM } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
@@ -49,7 +50,7 @@ async function choosing(request: PageRequest, errors: FieldErrors, form?: Form):
       heading(texts.practice.newHere),
       await entranceForm(request),
       heading(texts.practice.real),
-      paragraph(texts.practice.realStory),
+      paragraph(withLink(texts.practice.realStory, 'operator', texts.practice.operator.title)),
       paragraph(linkButton('invitation', texts.practice.invited, 'secondary')),
       heading(texts.practice.uninvited),
       fileForm('network', [

@@ -15,7 +15,7 @@ import { type BallotBox, credentialIn, currentCodeIn } from '../../../office/reg
 import { recordsOf } from '../../model/members.ts'
 import { boxesOf } from '../../model/paper/boxes.ts'
 import { type DeskElectorate, peopleOf } from '../../model/paper/people.ts'
-import { aboutOf, findPeople, looksLikeCode } from '../../model/paper/search.ts'
+import { findPeople, looksLikeCode } from '../../model/paper/search.ts'
 import { tickedIn } from '../../model/paper/ticks.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
@@ -126,8 +126,7 @@ export function absentHtml(
   absent: DeskElectorate['absent'],
   text: string,
 ): Html | undefined {
-  const all = absent.map((voter) => ({ name: voter.name, about: aboutOf(voter) }))
-  const found = findPeople(all, text)
+  const found = findPeople(absent, text)
   if (found.length === 0) return undefined
   const rows = found.slice(0, FOUND_MAX).map(({ name, about }) => withDetail(userText(name), userText(about)))
   const more =

@@ -72,6 +72,9 @@ async function screenOf(request: PageRequest): Promise<Screen> {
         { id: 'elections', 'data-follows': OVERVIEW, 'data-version': version },
         await Promise.all(records.map((record) => electionSection(request, record))),
       ),
+      heading(t.real),
+      paragraph(t.realStory),
+      paragraph(linkButton('../operator', t.operator.title, 'secondary')),
       heading(t.more),
       list([
         link('new', t.own),

@@ -8,7 +8,18 @@ import type { Page } from '../page.ts'
 import { overviewPage } from './overview.ts'
 
 /** The pages that take or give out keys and cards, or choose a network. */
-const WITHHELD = ['keys', 'key', 'key-file', 'card', 'backup', 'invitation', 'reply', 'reply-file', 'try']
+const WITHHELD = [
+  'keys',
+  'key',
+  'key-file',
+  'card',
+  'backup',
+  'invitation',
+  'reply',
+  'reply-file',
+  'try',
+  'operator',
+]
 
 export const PRACTICE_PAGES: readonly Page[] = [
   ...PAGES.filter(({ path }) => !WITHHELD.includes(path)),

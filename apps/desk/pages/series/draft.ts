@@ -1,45 +1,99 @@
 /**
- * The draft of several ballot papers. The form keeps one list of questions, and each question can begin a
- * new paper.
+ * The draft of several ballot papers. The form keeps one list of questions. Each question has a paper of its
+ * own, unless the clerk puts it on the paper before.
  */
 
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import type { Html } from '../../../office/html.ts'
-import { type DraftContent, linesOf, NO_HEAD, type PaperHead } from '../../store/draft.ts'
+import { type Html, html, typed, userText } from '../../../office/html.ts'
+import { FEW_VALUES_MAX } from '../../../office/limits.ts'
+import { nameKey } from '../../../office/reading/voters/names.ts'
+import { valueKey } from '../../../office/reading/voters/values.ts'
+import type { WardColumn } from '../../model/voters/wards.ts'
+import { beginsPaper, type DraftContent, linesOf, NEW_HEAD, type PaperHead } from '../../store/draft.ts'
 import type { Form } from '../forms.ts'
-import { block } from '../frame/components.ts'
-import { field } from '../frame/fields.ts'
+import { attributesOf, block, type Content, details, quiet, stack } from '../frame/components.ts'
+import { checkbox, errorAt, field, hidden } from '../frame/fields.ts'
 import type { FieldErrors } from '../page.ts'
 
-/** Draws the fields with which question `number` begins a paper. They are hidden for a single paper. */
-export function paperFields(
-  { papers: t }: Texts,
-  { paperHeads }: DraftContent,
-  number: number,
-  errors: FieldErrors,
-): Html {
-  const { name = '', column = '', values = [] } = paperHeads?.[number - 1] ?? {}
-  const hint = number === 1 ? {} : { hint: t.nameHint }
-  return block({ class: 'paper-head' }, [
-    field({ name: `paper-${number}`, label: t.name, ...hint, value: name }, errors),
-    field({ name: `column-${number}`, label: t.column, hint: t.columnHint, value: column }, errors),
-    field(
-      { name: `values-${number}`, label: t.values, hint: t.valuesHint, value: values.join('\n'), lines: 2 },
-      errors,
-    ),
-  ])
+export interface PaperFieldsView {
+  readonly draft: DraftContent
+  readonly errors: FieldErrors
+  /** The columns of the imported list. Without any, the clerk types a column and its values. */
+  readonly wards?: readonly WardColumn[] | undefined
 }
 
-/** Reads these fields. For each question, `numbers` says which fields are its head, if it has one. */
-export function paperHeadsFrom(
-  form: Form,
-  numbers: readonly (number | undefined)[],
-): DraftContent['paperHeads'] {
-  if (form.text('lists') !== 'papers') return undefined
-  const headAt = (number: number): PaperHead => ({
-    name: form.text(`paper-${number}`),
-    column: form.text(`column-${number}`),
-    values: linesOf(form.text(`values-${number}`)),
+/** Draws the fields that name the paper of question `number` and its voters, if there are several papers. */
+export function paperFields(texts: Texts, view: PaperFieldsView, number: number): Content {
+  const t = texts.papers
+  const { draft, errors, wards = [] } = view
+  if (draft.paperHeads === undefined) return undefined
+  const head = draft.paperHeads[number - 1] ?? NEW_HEAD
+  const values = { name: `values-${number}`, label: t.values, hint: t.valuesHint, lines: 2 }
+  const audience =
+    wards.length > 0
+      ? wardFields(texts, view, number, head)
+      : [
+          field(
+            { name: `column-${number}`, label: t.column, hint: t.columnHint, value: head.column },
+            errors,
+          ),
+          field({ ...values, value: head.values.join('\n') }, errors),
+        ]
+  return [
+    number > 1 && checkbox(`joins-${number}`, t.joins, !beginsPaper(head, number - 1)),
+    block({ class: 'paper-head' }, [
+      field({ name: `paper-${number}`, label: t.name, hint: t.nameHint, value: head.name }, errors),
+      audience,
+    ]),
+  ]
+}
+
+function wardFields(
+  { papers: t }: Texts,
+  { errors, wards = [] }: PaperFieldsView,
+  number: number,
+  head: PaperHead,
+): Html {
+  const chosen = new Set(head.values.map(valueKey))
+  const columns = withChosen(wards, head).map(({ heading, values }, c) => {
+    const isOwn = head.column === '' || nameKey(heading) === nameKey(head.column)
+    const isTicked = (value: string): boolean => isOwn && chosen.has(valueKey(value))
+    const boxes = values.map(({ value, voters }, i) => {
+      const box = attributesOf({ checked: isTicked(value) })
+      const count = voters === undefined ? undefined : quiet(t.voters({ count: voters }))
+      return html`<label class="choice">
+<input type="checkbox" name="ward-${number}-${c}-${i}" value="${typed(value)}"${box}>
+<span>${userText(value)} ${count}</span></label>`
+    })
+    const isOpen = (c === 0 && values.length <= FEW_VALUES_MAX) || values.some(({ value }) => isTicked(value))
+    return details(userText(heading), [hidden(`heading-${number}-${c}`, heading), boxes], isOpen)
   })
-  return numbers.map((number) => (number === undefined ? NO_HEAD : headAt(number)))
+  const name = `column-${number}`
+  return html`<fieldset id="${name}"><legend class="field">${t.audience}</legend>
+${stack([html`<span class="hint">${t.tickHint}</span>`, errorAt(name, errors), columns])}</fieldset>`
+}
+
+/** Adds the chosen values that the list lacks. Dropping them could give a ward's paper to all voters. */
+function withChosen(wards: readonly WardColumn[], { column, values }: PaperHead): readonly WardColumn[] {
+  const own = wards.find(({ heading }) => nameKey(heading) === nameKey(column))
+  const offered = (column === '' ? wards : own ? [own] : []).flatMap((one) => one.values)
+  const keys = new Set(offered.map(({ value }) => valueKey(value)))
+  const missing = values
+    .filter((one) => !keys.has(valueKey(one)))
+    .map((value) => ({ value, voters: own && 0 }))
+  if (missing.length === 0) return wards
+  if (own === undefined) return [...wards, { heading: column || '?', values: missing }]
+  return wards.map((one) => (one === own ? { ...own, values: [...own.values, ...missing] } : one))
+}
+
+/** Reads the fields of question `number`. Ticks in several columns give no column, which is a mistake. */
+export function paperHeadFrom(form: Form, number: number): PaperHead {
+  const name = form.text(`paper-${number}`)
+  const ticks = form.names.filter((one) => one.startsWith(`ward-${number}-`) && form.text(one) !== '')
+  const headings = [...new Set(ticks.map((one) => form.text(`heading-${number}-${one.split('-')[2]}`)))]
+  const audience =
+    ticks.length > 0
+      ? { column: headings.length === 1 ? headings[0]! : '', values: ticks.map(form.text) }
+      : { column: form.text(`column-${number}`), values: linesOf(form.text(`values-${number}`)) }
+  return { ...(name === '' && NEW_HEAD), name, ...audience }
 }

@@ -18,7 +18,7 @@ import { votesWithoutExchange } from '../../../office/register/rolls/exchange/we
 import { allot, audienceColumns } from '../../../office/register/rolls/series/allot.ts'
 import { followVoters } from '../../model/draft-editing.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { isCosigned, mayReplaceRoll, type Situation } from '../../model/tasks/index.ts'
+import { findTask, isCosigned, mayReplaceRoll, type Situation } from '../../model/tasks/index.ts'
 import { useList } from '../../model/voters/code-sets.ts'
 import { adoptIfFitting } from '../../model/voters/kept-register.ts'
 import { differencesOf, hasList, viewList } from '../../model/voters/list.ts'
@@ -32,6 +32,7 @@ import {
   countedLines,
   type Fact,
   facts,
+  heading,
   lead,
   linkButton,
   panelOf,
@@ -51,7 +52,7 @@ import {
 } from '../page.ts'
 import { allotmentHtml } from '../series/parts.ts'
 import { codesSigning } from './codes.ts'
-import { shortened } from './mapping/columns.ts'
+import { meaningsHtml, shortened } from './mapping/columns.ts'
 import { doubtTexts } from './mapping/doubts.ts'
 import { rowsTexts } from './mapping/rows.ts'
 import {
@@ -136,10 +137,15 @@ function lackingScale({ members: [first] }: DeskElection, { voters }: VoterList)
 }
 
 function tooFineScreen(current: Import, scale: bigint): Screen {
-  const { columns: t, decision, plans } = current.request.texts
+  const { columns: t, decision, plans, voters: words } = current.request.texts
+  const { voters, lines } = current.ready!
+  const required = requiredScale(current.election.members[0]!.record)
+  const index = voters.findIndex((one) => finerScale([one], required) !== undefined)
+  const { name, typedWeight } = voters[index]!
   return {
     title: t.refused,
     body: [
+      paragraph(html`${words.line({ number: lines[index]! })} ${userText(name)} (${typedWeight})`),
       panelOf([t.votes.tooFine({ field: decision.weightScale.label, scale: `${scale}` })]),
       paragraph(linkButton(linkTo('changes', { election: current.election.uuid }), plans.title, 'secondary')),
       waysBack(current),
@@ -223,6 +229,7 @@ function understood({ request, election, digest }: Import, list: VoterList, earl
     firstRows(request, list),
     tableLinks(texts, election.uuid, list, true),
     foreignNames.length > 0 && paragraph(t.spelling({ names: formatOf(texts).names(foreignNames) })),
+    layout.headings.length > 1 && [heading(texts.columns.understood), meaningsHtml(texts, layout)],
     panelOf([
       ...new Set([
         ...rowsTexts(texts, layout, audienceColumns(series)),
@@ -327,10 +334,13 @@ async function accept(request: PageRequest, election: DeskElection, form: Form):
   await adoptIfFitting(election, voters, list.voters)
   await useList(folder, voters)
   await followVoters(election, voters.voters, request.now)
-  return { goTo: draftStep(election) ?? goTo }
+  // After a newer list, this page says whose codes are outdated.
+  if (journal.voters !== undefined) return { goTo: draftStep(election) ?? goTo }
+  const next = findTask(situation, 'compare')?.state === 'todo' ? 'compare' : 'election'
+  return { goTo: draftStep(election) ?? linkTo(next, { election: uuid }) }
 }
 
-/** Returns the address of the step from which the clerk came, if the election is an unpublished draft. */
+/** Returns the address of the step that follows the list, if the election is an unpublished draft. */
 function draftStep({ uuid, members, journal }: DeskElection): string | undefined {
-  return members.length === 0 && !journal.isPublishing ? stepLink(uuid, 'voters') : undefined
+  return members.length === 0 && !journal.isPublishing ? stepLink(uuid, 'ballot') : undefined
 }

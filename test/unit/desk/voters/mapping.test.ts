@@ -28,7 +28,10 @@ async function clerkAt({ browser, folder: path }: DeskScene, election: string) {
     assert.doesNotMatch(screen.text, / --[a-z]/)
     return screen.text
   }
-  const press = (does: string, changes = {}) => show(pressButton(browser, screen, does, changes))
+  const press = async (does: string, changes = {}): Promise<string> => {
+    if (does === 'columns' && screen.text.includes('value="to-columns"')) await press('to-columns')
+    return show(pressButton(browser, screen, does, changes))
+  }
   return {
     folder,
     press,
@@ -67,9 +70,19 @@ describe('the mapping of a list at the desk', () => {
     assert.deepEqual(rolesOf(meanings, roles), roles)
   })
 
+  it('confirms a list without doubts on one page, but asks about each column of numbers', () =>
+    withClerk(async ({ upload, take }) => {
+      for (const heading of ['Votes', 'Fee', 'Xq'])
+        assert.doesNotMatch(await upload(`Name;${heading}\nPia Rook;60\nQuin Sala;60\n`), /value="take"/)
+      const preview = await upload('Name;Born\nPia Rook;1970-02-03\nQuin Sala;4.5.1980\n')
+      assert.match(preview, /One for each voter.*Name.*Full name.*Born.*Other/s)
+      assert.deepEqual(await take(), ['Pia Rook 1', 'Quin Sala 1'])
+    }))
+
   it('needs an answer about votes, and takes none from an outdated window', () =>
     withClerk(async ({ upload, press, take, folder }, { browser }) => {
       await upload('Name,weight\nPia,60\nQuin,30\n')
+      await press('to-columns')
       const first = await browser.open(`voters?election=${folder.uuid}`)
       const question = await press('columns')
       assert.doesNotMatch(question, / checked/)
@@ -126,7 +139,10 @@ describe('the mapping of a list at the desk', () => {
     withClerk(async ({ upload, answer, folder }, { browser }) => {
       await upload('Name;Votes\nPia;1,25\nQuin;2\n')
       const refusal = await answer({}, YES)
-      assert.match(refusal, /enter 100 under &quot;Parts of one vote.*href="[^"]*changes\?election=/s)
+      assert.match(
+        refusal,
+        /Line 2: <bdi>Pia.*enter 100 under &quot;Parts of one vote.*href="[^"]*changes\?election=/s,
+      )
       const seen = /name="shown" value="(\w+)"/.exec(refusal)![1]!
       await browser.send('voters', { election: folder.uuid, does: 'take', seen })
       assert.equal((await folder.journal.read()).voters, undefined)

@@ -1,7 +1,7 @@
 /** The form in which a clerk says what each column of a list means, and which lines are no voters. */
 import { isDeepStrictEqual } from 'node:util'
 import type { Texts } from '../../../../locales/compiled/desk.ts'
-import { type Html, html, userText } from '../../../../office/html.ts'
+import { type Html, html, listed, userText } from '../../../../office/html.ts'
 import { endRows } from '../../../../office/reading/tables/mapping.ts'
 import { wholeNumberIn } from '../../../../office/reading/tables/numbers.ts'
 import { columnLetter, type Row } from '../../../../office/reading/tables/table.ts'
@@ -15,6 +15,8 @@ import {
   actions,
   attributesOf,
   type Content,
+  type Fact,
+  facts,
   panelOf,
   quiet,
   remark,
@@ -42,6 +44,18 @@ function meaningsIn({ headings, roles }: Layout, form?: Form): readonly (readonl
           .map(form.text)
           .filter(Boolean),
   )
+}
+
+/** Says in a line for each column how the desk reads it. */
+export function meaningsHtml(texts: Texts, layout: Layout): Html {
+  const names = new Map(meaningOptions(texts).map(({ value, text }) => [value, text]))
+  const rows = meaningsIn(layout).map((own, column): Fact => {
+    const meanings = own.map((value) => names.get(value)!)
+    if (column === layout.columns.weight) meanings.push(texts.voters.votes)
+    const heading = shortened(layout.headings[column]!) || columnLetter(column)
+    return [userText(heading), meanings.length > 0 ? listed(meanings) : quiet(texts.columns.noMeaning)]
+  })
+  return facts(rows)
 }
 
 function tickedIn(form: Form): readonly number[] {

@@ -1,6 +1,7 @@
 /**
- * The screens between the upload of a list and its preview. A list of voters always passes the columns and the
- * votes. A polling station's list has no votes, and passes the columns only if it is unreadable or the clerk asks.
+ * The screens between the upload of a list and its preview. A list of voters passes the columns if the
+ * desk has doubts about them, and the votes if a column could have any. A polling station's list has no votes,
+ * and passes the columns only if it is unreadable. The preview leads back to each of these screens.
  * If a column may say which lines are meant, a station's list always passes that question.
  */
 import { isDeepStrictEqual } from 'node:util'
@@ -12,7 +13,7 @@ import { openColumns, valueColumns } from '../../../../office/reading/voters/ope
 import type { VoterList } from '../../../../office/reading/voters/voter-list.ts'
 import type { DeskElection } from '../../../model/situation.ts'
 import { digestOf, fileChoicesOf, type ListView, storeList, viewList } from '../../../model/voters/list.ts'
-import { proposedList, withRoles } from '../../../model/voters/mapping.ts'
+import { proposedList, withRoles, withRows } from '../../../model/voters/mapping.ts'
 import type { OfferedList } from '../../../store/election.ts'
 import type { ListKind } from '../../../store/known-columns.ts'
 import type { Form } from '../../forms.ts'
@@ -24,7 +25,7 @@ import { askedLines, lineFields, linesFrom } from './doubts.ts'
 import { fileOptionsFrom, fileQuestions } from './file.ts'
 import { faultOf, linesToSkip, refusalHtml } from './refusal.ts'
 import { rowsFields, rowsFrom } from './rows.ts'
-import { decimalFields, votesFields, votesFrom } from './votes.ts'
+import { decimalFields, mayHaveVotes, votesFields, votesFrom } from './votes.ts'
 
 /** An uploaded list, as the desk reads it now. */
 export interface Import {
@@ -48,7 +49,7 @@ export async function importOf(
   offered: OfferedList,
 ): Promise<Import> {
   const view = await viewList(election.folder, offered)
-  const reached = offered.step ?? (kind === 'paper' && view.list.ok ? 'preview' : 'columns')
+  const reached = offered.step ?? firstStep(kind, view)
   const asksRows =
     kind === 'paper' && reached === 'preview' && view.layout && openColumns(view.layout).length > 0
   const step = asksRows ? 'rows' : reached
@@ -67,6 +68,15 @@ export async function importOf(
   }
 }
 
+function firstStep(kind: ListKind, { list }: ListView): Import['step'] {
+  if (!list.ok) return 'columns'
+  if (kind === 'paper') return 'preview'
+  const { layout } = list.value
+  if (layout.heading === undefined || layout.doubts.some(({ option }) => option !== 'weightColumn'))
+    return 'columns'
+  return mayHaveVotes(layout) ? 'votes' : 'preview'
+}
+
 /** Draws the fields for a list of people, which the clerk uploads or pastes. */
 export function listFields({ voters: t }: Texts, errors: FieldErrors): Content {
   const more = { accept: '.xlsx,.ods,.csv,.tsv,.txt,.json' }
@@ -79,7 +89,7 @@ export function listFields({ voters: t }: Texts, errors: FieldErrors): Content {
 /** Stores the list of {@link listFields}; undefined if the form has none. */
 export async function uploadedList(
   request: PageRequest,
-  election: DeskElection,
+  election: Pick<DeskElection, 'folder' | 'journal'>,
   kind: ListKind,
   form: Form,
 ): Promise<OfferedList | undefined> {
@@ -223,9 +233,11 @@ async function answerIn(
     }
     case 'votes votes': {
       const answer = votesFrom(texts, form, layout)
-      return 'errors' in answer
-        ? answer
-        : { file, options: withRoles(options, { ...layout.roles, ...answer }), step: 'preview' }
+      if ('errors' in answer) return answer
+      // The clerk may not have passed the columns, whose form states the heading and the lines.
+      const { headingRow = 0, skippedRows } = layout.mapping
+      const stated = withRows({ ...options, headingRow }, layout, new Set(skippedRows))
+      return { file, options: withRoles(stated, { ...layout.roles, ...answer }), step: 'preview' }
     }
     case 'rows rows': {
       const only = rowsFrom(form, layout)

@@ -12,6 +12,18 @@ import { shortened } from './columns.ts'
 /** Number of cells that stand for a column. */
 const SAMPLES = 3
 
+const DATE = /^\d{4}([-./])\d\d?\1\d\d?$|^\d\d?([-./])\d\d?\2\d{2,4}$/
+
+/** Whether the desk proposes a column of votes, or a column without a meaning has numbers other than dates. */
+export function mayHaveVotes({ headings, rows, roles, columns, doubts }: Layout): boolean {
+  if (columns.weight !== undefined || doubts.some(({ option }) => option === 'weightColumn')) return true
+  const used = Object.values(roles).flat()
+  const isNumber = (cell = ''): boolean => /^\P{L}{0,3}\p{N}/u.test(cell) && !DATE.test(cell)
+  return headings.some(
+    (_, column) => !used.includes(column) && rows.some(({ cells }) => isNumber(cells[column])),
+  )
+}
+
 /** Draws the question without an answer, because a fee or an age looks just like a number of votes. */
 export function votesFields(
   texts: Texts,

@@ -1,0 +1,22 @@
+/**
+ * Moves a draft's list of voters. Ballot papers get their id, and so their folder, only when they are published.
+ * No list may stay in the draft's folder, because no task would ever delete it.
+ */
+import { deletePrivate } from '../../../office/register/codes/forget.ts'
+import type { ElectionFolder } from '../../store/election.ts'
+import { PLACES } from '../../store/places.ts'
+import { copyVoters } from './copy-voters.ts'
+
+/** Moves the accepted list, unless `to` has one, and deletes all lists of `from`. */
+export async function moveVoters(from: ElectionFolder, to: ElectionFolder): Promise<void> {
+  await copyVoters(from, to)
+  await deleteLists(from)
+}
+
+/** Deletes the lists in a folder that has no voting codes. */
+export async function deleteLists(folder: ElectionFolder): Promise<void> {
+  const paths = await PLACES.lists.find(folder.path)
+  if (paths.length === 0 || (await folder.roll()) !== undefined) return
+  await folder.journal.change((journal) => ({ ...journal, voters: undefined, offered: undefined }))
+  await deletePrivate(paths)
+}

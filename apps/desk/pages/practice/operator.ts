@@ -1,0 +1,61 @@
+/**
+ * The page that says how to get a real network. The desk's address works only on the clerk's computer, so the
+ * clerk saves the part for the operator as a file.
+ */
+import type { Texts } from '../../../locales/compiled/desk.ts'
+import { type Html, html } from '../../../office/html.ts'
+import { languageOf } from '../../languages.ts'
+import { actions, heading, linkButton, list, paragraph, sheet, stack } from '../frame/components.ts'
+import { linkTo, type Page } from '../page.ts'
+
+export const operatorPage: Page = {
+  path: 'operator',
+  needsNoNetwork: true,
+  show: async ({ texts, query }) => {
+    const t = texts.practice.operator
+    if (query.save !== undefined)
+      return { content: fileOf(texts), type: 'text/html; charset=utf-8', saveAs: 'psephos-operator.html' }
+    return {
+      title: t.title,
+      back: ['network', texts.network.title],
+      body: [
+        paragraph(t.story),
+        actions(linkButton(linkTo('operator', { save: 'yes' }), t.save)),
+        sheet([heading(t.heading), requestHtml(texts)]),
+      ],
+    }
+  },
+}
+
+function requestHtml({ practice: { operator: t } }: Texts): Html {
+  const code = (text: string): Html => paragraph(html`<code dir="ltr">${text}</code>`)
+  const steps = [
+    paragraph(t.machine),
+    [paragraph(t.install), code('apt install ./psephos_*_amd64.deb')],
+    [paragraph(t.setup), code('psephos setup')],
+    [paragraph(t.invite), code('psephos invite --home DIR')],
+    [paragraph(t.admit), code('psephos admit FILE --home DIR')],
+  ]
+  return stack([
+    paragraph(t.request),
+    list(steps, 'numbers'),
+    paragraph(t.guide),
+    code('docs/guides/operators.md'),
+  ])
+}
+
+function fileOf(texts: Texts): string {
+  const title = texts.practice.operator.heading
+  return html`<!DOCTYPE html>
+<html${languageOf(texts)}>
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${title}</title>
+<style>body { max-width: 42rem; margin: auto; padding: 1rem; font: 1.1rem/1.5 system-ui, sans-serif }</style>
+</head>
+<body><main><h1>${title}</h1>
+${requestHtml(texts)}</main></body>
+</html>
+`.text
+}

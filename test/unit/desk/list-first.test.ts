@@ -1,0 +1,128 @@
+/** The list of voters comes before publishing, and the draft follows from it. */
+import { strict as assert } from 'node:assert'
+import { readdirSync } from 'node:fs'
+import { uncheckedAmong } from '../../../apps/desk/model/paper/checked.ts'
+import { aboutOf, addressIndexes } from '../../../apps/desk/model/paper/search.ts'
+import { readVoterList } from '../../../apps/office/reading/voters/voter-list.ts'
+import { unwrap, utf8 } from '../../../core/base/index.ts'
+import { companionOf, elections, provisionsOf } from '../../../core/ledger/index.ts'
+import { atADesk, type DeskScene, type Reply } from '../../support/desk/desk.ts'
+import { dayIn, WRITTEN } from '../../support/desk/desk-drafts.ts'
+import { allFields, anEditor, type Editor, saveStep } from '../../support/desk/draft-editor.ts'
+import { agreeToColumns, pressButton } from '../../support/desk/lists.ts'
+import { bringList } from '../../support/desk/registrar.ts'
+import { signingForm } from '../../support/desk/signing-form.ts'
+import { extend } from '../../support/ledger/ledger-builders.ts'
+
+const LIST = `Name;Ward;Group;Votes
+Ada;North;red;12,5
+Ben;north ;red;1
+Cy;South;red;1
+Di;South;blue;1
+Ed;South;blue;1
+Fay;Nrth;blue;1
+`
+
+const words = ({ text }: Reply): string => text.replace(/(<[^>]+>|\s)+/g, ' ')
+
+const listsIn = ({ folder }: DeskScene): readonly string[] =>
+  readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.includes('voters-'))
+
+async function take({ browser }: DeskScene, screen: Reply): Promise<Reply> {
+  return pressButton(browser, await agreeToColumns(browser, screen), 'take')
+}
+
+/** Imports the list, and writes a paper for the ward North and a second question without a name. */
+async function withWards(scene: DeskScene): Promise<Editor> {
+  const editor = await anEditor(scene)
+  const upload = await saveStep(scene, editor.election, 'voters', { lists: 'papers', list: utf8(LIST) })
+  assert.match(words(await take(scene, upload)), /Ward North 2 voters Nrth 1 voter South 3 voters/)
+  await editor.press('add-question', { 'paper-1': 'Council', 'ward-1-0-0': 'North', template: 'yes-no' })
+  await editor.press('save', { 'question-2': 'A library?' })
+  return editor
+}
+
+describe('the list of voters before publishing', () => {
+  it('gives ballot papers their wards and their scale, and then exists once', () =>
+    atADesk(async (scene) => {
+      const { press } = await withWards(scene)
+      assert.match((await press('check')).text, /href="#paper-2"/, 'empty fields do not join two papers')
+      const review = await press('check', { 'paper-2': 'Library' })
+      assert.match(words(review), /Nrth.*Council Ward = North 2 Library All voters 6/)
+      const codes = await scene.browser.sign(review)
+      assert.match(codes.text, /Make 6 codes/)
+      assert.deepEqual(
+        elections(scene.chain.state).map((one) => companionOf(one).rules?.weightScale),
+        [10, 10],
+      )
+      assert.deepEqual(
+        listsIn(scene).map((path) => path.includes(codes.page.split('=')[1]!)),
+        [true],
+      )
+    }))
+
+  it('takes wards from one column only, and publishes no ward that a newer list lacks', () =>
+    atADesk(async (scene) => {
+      const { press, election } = await withWards(scene)
+      const mixed = await press('check', { 'paper-2': 'Library', 'ward-1-1-0': 'blue' })
+      assert.match(mixed.text, /choose one column/)
+      await press('save', { 'ward-1-1-0': '' })
+      const ballot = await bringList(scene.browser, election, LIST.replace(/north/gi, 'East'))
+      assert.match(ballot, /value="North" checked>.{0,80}>0 voters/s)
+      const review = await press('check')
+      assert.match(words(review), /Council Ward = North 0/)
+      assert.equal(signingForm(review.text), undefined)
+    }))
+
+  it('gives a meeting its scale and its spares, and is due when the meeting begins', () =>
+    atADesk(async (scene) => {
+      extend(scene.chain, [], Date.now())
+      const list = utf8(`Name;Votes\n${Array.from({ length: 420 }, (_, i) => `Owner ${i};12,5\n`).join('')}`)
+      const days = { 'opens-date': dayIn(3), 'closes-date': dayIn(3) }
+      const empty = allFields((await scene.browser.open('new-meeting')).text)
+      await take(scene, await scene.browser.send('new-meeting', { ...empty, ...WRITTEN, ...days, list }))
+      const browser = await scene.restart()
+      const form = await browser.open(`draft?election=${empty.election}`)
+      assert.doesNotMatch(form.text, /Parts of one vote/)
+      const tasks = await browser.sign(await browser.send('new-meeting', allFields(form.text)))
+      assert.match(words(tasks), /Next: Give each voter a voting code Deadline: [^.]* at 0?8:00/)
+      const roster = elections(scene.chain.state)[0]!
+      assert.deepEqual([companionOf(roster).rules?.weightScale, provisionsOf(roster).spares], [10, 21])
+      assert.deepEqual(
+        listsIn(scene).map((path) => path.includes(roster.draft.uuid)),
+        [true],
+      )
+    }))
+})
+
+describe('namesakes at the desk', () => {
+  const list = unwrap(
+    readVoterList(
+      utf8(`Voter number;Name;Card;House number;Street;City
+0021;John Smith;0021;23;Mill Lane;Ashby
+0051;John Smith;0051;53;High Street;Ashby`),
+    ),
+  )
+  const abouts = list.voters.map((one) => aboutOf(one, addressIndexes(list)))
+
+  it('are told apart by their whole addresses', () => {
+    assert.deepEqual(abouts, ['0021, 23 Mill Lane Ashby', '0051, 53 High Street Ashby'])
+  })
+
+  it('stay checked with the details that an earlier desk has stored', () => {
+    const known = { ...list.voters[0]!, listed: list.voters[0]!, about: abouts[0]!, credential: 'aa' }
+    const ticks = ['0021, 0021, 23', '0051, 0051, 53'].map((about) => ({ ...known, about }))
+    assert.deepEqual(uncheckedAmong(ticks, [known]), ticks.slice(1))
+  })
+})
+
+describe('the page for an operator', () => {
+  it('is saved as a file that needs nothing from the desk', () =>
+    atADesk(async ({ browser }) => {
+      assert.match((await browser.open('operator')).text, /href="operator\?save=yes"/)
+      const { text, headers } = await browser.open('operator?save=yes')
+      assert.match(`${headers['content-disposition']}`, /attachment/)
+      assert.match(text, /psephos setup.*psephos invite.*psephos admit/s)
+      assert.doesNotMatch(text, /href=|src=/)
+    }))
+})

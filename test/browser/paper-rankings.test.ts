@@ -3,8 +3,8 @@ import assert from 'node:assert/strict'
 import type { Page } from 'playwright-core'
 import { agreedTotals } from '../../core/ledger/index.ts'
 import { atADesk, PASSPHRASE } from '../support/desk/desk.ts'
-import { aPaperElection, MAYOR_TOTALS } from '../support/desk/paper-ballots.ts'
-import { aPaperCount, extend, recordOf } from '../support/ledger/ledger-builders.ts'
+import { aPaperElection, MAYOR_TOTALS, ONE_SIGNER } from '../support/desk/paper-ballots.ts'
+import { recordOf } from '../support/ledger/ledger-builders.ts'
 import { requireChromium, startChromium } from './chromium.ts'
 import { newFaultsOf } from './desk/kinds.ts'
 
@@ -25,36 +25,38 @@ describe('paper rankings at the desk, in a browser', () => {
   })
 
   it('survive a closed window, are corrected, and are signed', () =>
-    atADesk(async ({ chain, browser: { host, place, cookie } }) => {
-      const uuid = aPaperElection(chain)
-      extend(chain, [aPaperCount(chain, uuid, 'registrar 2', MAYOR_TOTALS)])
-      const chromium = await startChromium()
-      try {
-        const context = await chromium.newContext()
-        const [name = '', value = ''] = cookie.split('=')
-        const url = `http://${host}/${place}/totals?election=${uuid}`
-        await context.addCookies([{ name, value, url }])
-        const closed = await context.newPage()
-        await closed.goto(url)
-        await closed.getByLabel('Ballots, one on each line').fill('21-\n11')
-        await closed.getByText('Everything is saved.', { exact: true }).waitFor()
-        await closed.getByText('line 2', { exact: true }).waitFor()
-        await closed.close()
-        const page = await context.newPage()
-        await page.goto(url)
-        assert.equal(await page.getByLabel('Ballots, one on each line').inputValue(), '21-\n11')
-        await type(page, 'first', '21-\n113\n-\n12-')
-        await type(page, 'second', '-\n2 x 21-\n113')
-        await page.getByText('line 4').waitFor()
-        await type(page, 'first', '21-\n113\n-\n21-')
-        await type(page, 'second', '-\n2 x 21-\n113')
-        await page.locator('#passphrase').fill(PASSPHRASE)
-        assert.deepEqual(await newFaultsOf(page), [])
-        await page.getByRole('button', { name: 'Sign the totals of 5' }).click()
-        await page.getByText('The registrars agree').waitFor()
-        assert.deepEqual(agreedTotals(recordOf(chain, uuid)), MAYOR_TOTALS)
-      } finally {
-        await chromium.close()
-      }
-    }))
+    atADesk(
+      async ({ chain, browser: { host, place, cookie } }) => {
+        const uuid = aPaperElection(chain, ONE_SIGNER)
+        const chromium = await startChromium()
+        try {
+          const context = await chromium.newContext()
+          const [name = '', value = ''] = cookie.split('=')
+          const url = `http://${host}/${place}/totals?election=${uuid}`
+          await context.addCookies([{ name, value, url }])
+          const closed = await context.newPage()
+          await closed.goto(url)
+          await closed.getByLabel('Ballots, one on each line').fill('21-\n11')
+          await closed.getByText('Everything is saved.', { exact: true }).waitFor()
+          await closed.getByText('line 2', { exact: true }).waitFor()
+          await closed.close()
+          const page = await context.newPage()
+          await page.goto(url)
+          assert.equal(await page.getByLabel('Ballots, one on each line').inputValue(), '21-\n11')
+          await type(page, 'first', '21-\n113\n-\n12-')
+          await type(page, 'second', '-\n2 x 21-\n113')
+          await page.getByText('line 4').waitFor()
+          await type(page, 'first', '21-\n113\n-\n21-')
+          await type(page, 'second', '-\n2 x 21-\n113')
+          await page.locator('#passphrase').fill(PASSPHRASE)
+          assert.deepEqual(await newFaultsOf(page), [])
+          await page.getByRole('button', { name: 'Sign the totals of 5' }).click()
+          await page.getByText('The registrars agree').waitFor()
+          assert.deepEqual(agreedTotals(recordOf(chain, uuid)), MAYOR_TOTALS)
+        } finally {
+          await chromium.close()
+        }
+      },
+      { registrars: 1 },
+    ))
 })

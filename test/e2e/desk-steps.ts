@@ -81,7 +81,7 @@ async function bringList(browser: Browser, election: string): Promise<Reply> {
 
 const COUNTED = { ballots: '2', 'votes-1-1': '1', 'votes-1-2': '1', 'votes-1-3': '0' }
 
-/** Types the totals as both people do, or goes on where the desk was, and signs them. */
+/** Types the totals, or goes on where the desk was, and signs them. */
 async function count(browser: Browser, election: string): Promise<Reply> {
   for (let pages = 0; pages < 10; pages++) {
     const page = await browser.open(`totals?election=${election}`)

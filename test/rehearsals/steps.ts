@@ -170,7 +170,7 @@ async function signStrikes(clerk: Clerk, paper: number): Promise<void> {
 }
 
 /**
- * Two people type the same totals of the paper ballots, and the registrar signs them. `votes` has the numbers
+ * Types the totals of the paper ballots as often as the desk asks, and signs them. `votes` has the numbers
  * by the labels of their fields.
  */
 export async function countPaper(
@@ -179,12 +179,16 @@ export async function countPaper(
   votes: Readonly<Record<string, number>>,
 ): Promise<void> {
   await clerk.click('Next: Count the paper ballots')
-  for (const person of ['first', 'second']) {
-    await clerk.page.getByRole('button', { name: `The ${person} person is done` }).waitFor()
+  await clerk.sees(/^Paper ballots in the box/)
+  const isTwice = await clerk.page.getByText('Two people enter the totals').isVisible()
+  for (const name of isTwice
+    ? ['The first person is done', 'The second person is done']
+    : ['Check the totals']) {
+    await clerk.page.getByRole('button', { name }).waitFor()
     await clerk.type(/^Paper ballots in the box/, `${ballots}`)
     for (const field of await clerk.page.getByLabel(/invalid ballots$|^Blank$/i).all()) await field.fill('0')
     for (const [answer, number] of Object.entries(votes)) await clerk.type(answer, `${number}`)
-    await clerk.click(`The ${person} person is done`)
+    await clerk.click(name)
   }
   await clerk.sign(`Sign the totals of ${ballots} paper ballot`)
   await clerk.sees(/^You have signed these totals|^The registrars agree/)

@@ -1,4 +1,4 @@
-/** Declares `totals.json`, which holds the paper totals that two people type. */
+/** Declares `totals.json`, which holds the paper totals that are typed at this desk. */
 
 import * as z from 'zod'
 import type { ElectionFolder } from './election.ts'

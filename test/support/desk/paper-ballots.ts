@@ -32,9 +32,14 @@ export const MAYOR_TOTALS: Required<PaperTotals> = {
 /** The piles of {@link MAYOR_TOTALS}, with the answers in another order. */
 export const MAYOR_CSV = 'Ben,Ada,<Cy>\n1,2,\n0,0,0\n1,1,3\n1,2,\n'
 
-/** Closes an election in which both registrars have struck off five of six voters. */
+/** An election with a single registrar, at whose desk two people type the totals. */
+export const ONE_SIGNER: b.ElectionOptions = {
+  draft: { registrars: [b.keyOf('registrar 1')], registrarThreshold: 1 },
+}
+
+/** Closes an election in which the registrars have struck off five of six voters. */
 export function aPaperElection(chain: b.TestChain, options: b.ElectionOptions = {}): string {
-  const names = ['registrar 1', 'registrar 2']
+  const names = ['registrar 1', 'registrar 2'].slice(0, options.draft?.registrarThreshold)
   const draft = {
     questions: [MAYOR],
     ...options.draft,

@@ -129,7 +129,7 @@ function type(
 }
 
 describe('the paper ballots at the desk', () => {
-  it('are counted by two people, and signed by as many registrars as must agree', () =>
+  it('are typed and signed by as many registrars as must agree', () =>
     atADesk(async (scene) => {
       const { chain } = scene
       const election = await aClosedElection(scene, [1, 2], soon(chain))
@@ -143,18 +143,11 @@ describe('the paper ballots at the desk', () => {
       assert.match(page.text, /value="two"/)
       page = await type(browser, page.text, election, ['2', '0', '3', '0'])
       assert.match(page.text, /more votes than this number of paper ballots allows/)
-      page = await type(browser, page.text, election, ['2', '0', '2', '0'])
-      assert.match(page.text, /the second person/)
-      assert.ok(!/value="2"/.test(page.text), 'the second person does not see the numbers of the first')
-      page = await type(browser, page.text, election, ['2', '0', '1', '1'])
-      assert.match(page.text, /different numbers for the items below.*=Yes.*No/s)
-      assert.doesNotMatch(page.text, /id="ballots"/)
-      page = await type(browser, page.text, election, ['1', '0'])
-      page = await type(browser, page.text, election, ['1', '0'])
+      page = await type(browser, page.text, election, ['2', '0', '1', '0'])
       assert.deepEqual(problemCodes(page), ['too-few', 'totals-revealing'])
       const retype = async (...numbers: string[]): Promise<void> => {
-        let form = await browser.send('totals', { election, does: 'restart' })
-        for (let i = 0; i < 2; i++) form = await type(browser, form.text, election, numbers)
+        const form = await browser.send('totals', { election, does: 'restart' })
+        await type(browser, form.text, election, numbers)
       }
       const stale = await assertStaleSignsNothing({ browser, chain }, page, () => retype('2', '0', '0', '1'))
       assert.equal(stale.status, 422)

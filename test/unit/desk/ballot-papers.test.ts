@@ -163,6 +163,9 @@ describe('several ballot papers at the desk', () => {
       countPapers(scene)
       browser = await scene.restart()
       const totals = await browser.open(`totals?election=${memberUuid(election, 2)}`)
-      assert.match(words(totals), /South Count the paper ballots.*Two people/)
+      assert.match(
+        words(totals),
+        /Town day Count the paper ballots.*Mayor Paper ballots.*South Paper ballots/,
+      )
     }))
 })

@@ -12,7 +12,13 @@ import { utf8 } from '../../../core/base/index.ts'
 import { agreedTotals } from '../../../core/ledger/index.ts'
 import { atADesk, type Browser, PASSPHRASE } from '../../support/desk/desk.ts'
 import { soon } from '../../support/desk/ending.ts'
-import { aPaperElection, MAYOR, MAYOR_CSV, MAYOR_TOTALS } from '../../support/desk/paper-ballots.ts'
+import {
+  aPaperElection,
+  MAYOR,
+  MAYOR_CSV,
+  MAYOR_TOTALS,
+  ONE_SIGNER,
+} from '../../support/desk/paper-ballots.ts'
 import { aDraftWith, COMPANION, RULED_QUESTIONS } from '../../support/ledger/companions.ts'
 import { aDraft, aPaperCount, extend, recordOf } from '../../support/ledger/ledger-builders.ts'
 
@@ -88,35 +94,49 @@ describe('typed lines of paper ballots', () => {
 })
 
 describe('paper rankings at the desk', () => {
-  it('are typed twice, corrected where the two people differ, and signed', () =>
-    atADesk(async ({ browser, chain }) => {
-      aPaperElection(chain)
-      extend(chain, [aPaperCount(chain, election, 'registrar 2', MAYOR_TOTALS)])
-      const type = (lines: string): Promise<string> => send(browser, { ...NUMBERS, 'lines-1': lines })
-      assert.match(await type('21-\n1 2'), /Correct line 2.*>21-\n1 2<\/textarea>/s)
-      assert.match(await type('21-'), /entered ballots \(1\) and the invalid ones \(1\).*box \(5\)/)
-      assert.match(await type('21-\n113\n-\n12-'), /the second person.*"><\/textarea>/s)
-      const differing = await type('-\n2 x 21-\n113')
-      assert.match(words(differing), /1\. Ada, 2\. Ben 1 2 - 1 line 4 0/)
-      assert.match(differing, />21-\n113\n-\n12-<\/textarea>/)
-      await type('21-\n113\n-\n21-')
-      const preview = words(await type('-\n2 x 21-\n113'))
-      assert.match(
-        preview,
-        /1\. Ben, 2\. Ada 2 Blank 1 1\. Ada, 1\. Ben, 3\. &\S+Cy\S+ 1 Invalid ballots 1.*public/,
-      )
-      await send(browser, SIGN)
-      assert.deepEqual(agreedTotals(recordOf(chain, election)), MAYOR_TOTALS)
-      assert.match(await send(browser, { does: 'restart' }), />21-\n113\n-\n21-<\/textarea>/)
-      assert.match(await type('21-\n113\n-\n21-'), /the second person.*"><\/textarea>/s)
-    }))
+  it('are typed twice for a single signer, corrected where the two people differ, and signed', () =>
+    atADesk(
+      async ({ browser, chain }) => {
+        aPaperElection(chain, ONE_SIGNER)
+        const type = (lines: string): Promise<string> => send(browser, { ...NUMBERS, 'lines-1': lines })
+        assert.match(await type('21-\n1 2'), /Correct line 2.*>21-\n1 2<\/textarea>/s)
+        assert.match(await type('21-'), /entered ballots \(1\) and the invalid ones \(1\).*box \(5\)/)
+        assert.match(await type('21-\n113\n-\n12-'), /the second person.*"><\/textarea>/s)
+        const differing = await type('-\n2 x 21-\n113')
+        assert.match(words(differing), /1\. Ada, 2\. Ben 1 2 - 1 line 4 0/)
+        assert.match(differing, />21-\n113\n-\n12-<\/textarea>/)
+        await type('21-\n113\n-\n21-')
+        const preview = words(await type('-\n2 x 21-\n113'))
+        assert.match(
+          preview,
+          /1\. Ben, 2\. Ada 2 Blank 1 1\. Ada, 1\. Ben, 3\. &\S+Cy\S+ 1 Invalid ballots 1.*public/,
+        )
+        await send(browser, SIGN)
+        assert.deepEqual(agreedTotals(recordOf(chain, election)), MAYOR_TOTALS)
+        assert.match(await send(browser, { does: 'restart' }), />21-\n113\n-\n21-<\/textarea>/)
+        assert.match(await type('21-\n113\n-\n21-'), /the second person.*"><\/textarea>/s)
+      },
+      { registrars: 1 },
+    ))
+
+  it('ask both people again only for the numbers on which they differ', () =>
+    atADesk(
+      async ({ browser, chain }) => {
+        aPaperElection(chain, { draft: { ...ONE_SIGNER.draft, questions: aDraft().questions } })
+        const second = await send(browser, { ballots: '5', 'votes-1-1': '3', 'votes-1-2': '2' })
+        assert.doesNotMatch(second, /value="3"/)
+        const again = await send(browser, { ballots: '5', 'votes-1-1': '2', 'votes-1-2': '3' })
+        assert.match(again, /different numbers for the items below.*Yes.*No/s)
+        assert.doesNotMatch(again, /id="ballots"/)
+      },
+      { registrars: 1 },
+    ))
 
   it('have the grade 5 if people type 5', () =>
     atADesk(async ({ browser, chain }) => {
       aPaperElection(chain, { draft: { questions: [graded('5,4,3,2,1')] } })
       const type = (lines: string): Promise<string> => send(browser, { ...NUMBERS, 'lines-1': lines })
       assert.match(await type('5 4'), /Type the grades like this: \W*5 4 3 2 1/)
-      await type('4 x 541')
       assert.match(words(await type('4 x 5 4 1')), /Ada: 5, Ben: 4, &\S+Cy\S+: 1 4 /)
     }))
 
@@ -127,7 +147,6 @@ describe('paper rankings at the desk', () => {
       const bring = (text: string): Promise<string> => send(browser, { ...NUMBERS, 'file-1': utf8(text) })
       assert.match(await bring(MAYOR_CSV.replace('Ben', 'Bob')), /cannot be used.*Bob.*value="5"/s)
       assert.doesNotMatch(await bring(MAYOR_CSV.replace('1,2,', '2,1,')), /<textarea/)
-      await send(browser, NUMBERS)
       const preview = words(await send(browser, NUMBERS))
       assert.match(
         preview,
@@ -173,7 +192,6 @@ describe('paper totals of a weighted election with rules', () => {
       const typed = { ballots: '5', weight: '10', 'votes-1-1': '0', 'votes-1-2': '4', 'votes-1-3': '0' }
       assert.match(await send(browser, { ...typed, 'invalid-1': '0' }), /do not add up/)
       assert.match(await send(browser, { ...typed, weight: '4', 'invalid-1': '0' }), /cannot have this total/)
-      await send(browser, { ...typed, 'invalid-1': '6' })
       await send(browser, { ...typed, 'invalid-1': '6' })
       await send(browser, SIGN)
       const { details } = statedTotals(recordOf(chain, election), Date.now())[0]!.totals

@@ -80,7 +80,7 @@ describe('the list of voters at the desk', () => {
       const seen = seenIn(newer.text)
       assert.match(
         (await browser.send('voters', { election, does: 'take', seen })).text,
-        /3 voters are on the list/,
+        /Next: Give each voter a voting code/,
       )
       assert.match(
         (await bring(browser, `${LIST}Dora;;\n`)).text,

@@ -1,7 +1,9 @@
 /**
- * Double entry of the paper totals: two people type in the numbers, one after the other, and neither sees the
- * other's input. A number is settled when both have typed the same value. If the values differ, both must
- * count and type that number again.
+ * Double entry of the paper totals. If several registrars must sign, each types the numbers once, and their
+ * desks compare them.
+ *
+ * If one signature is enough, two people type at one desk, and neither sees the other's input. A number is
+ * settled when both have typed the same value. If the values differ, both must count and type it again.
  *
  * The ballots of a ranked or graded question are settled when both people's lines make the same piles, or
  * when they come from a file. Each person's lines are kept, so a difference needs only a correction.
@@ -88,6 +90,32 @@ export function restarted(typed: Typed, after: number | undefined): Typed {
   return { version: 1, settled: {}, drafts, isAgain: true, after }
 }
 
+/** Opens totals that were typed once for a correction. All fields keep their texts. */
+export function reopened({ drafts }: Typed, after: number | undefined): Typed {
+  return { version: 1, settled: {}, drafts, isAgain: true, after }
+}
+
+/** Settles what a single person has typed. */
+export function takeOnce(sheet: CountingSheet, typed: Typed, fields: Fields): Typed {
+  const piles = { ...typed.piles }
+  for (const { key, question } of rankedLeft(sheet, typed))
+    piles[key] = storedLines(question, fields[key] ?? '')
+  return {
+    ...withDraft(typed, fields),
+    settled: { ...typed.settled, ...numbersIn(sheet, typed, fields) },
+    piles,
+  }
+}
+
+export function areBlank(fields: Fields = {}): boolean {
+  return Object.values(fields).every((text) => text.trim() === '')
+}
+
+/** Whether a person has finished a turn or brought a file since the last start. */
+export function hasEntries({ first, settled, piles, compared }: Typed): boolean {
+  return first !== undefined || Object.keys({ ...settled, ...piles, ...compared }).length > 0
+}
+
 /** Returns the numbers of the open rows, from fields without mistakes. */
 export function numbersIn(sheet: CountingSheet, typed: Typed, fields: Fields): Typed['settled'] {
   return Object.fromEntries(
@@ -136,8 +164,7 @@ export type Step = Person | 'sign' | 'stated'
  * Returns the next step. `stated` holds the totals that this registrar signed most recently.
  *
  * `overruled` is set if the registrars later agreed on different totals; its value is the sequence number of
- * `stated`. The registrar can then sign the same totals again, but only after both people have retyped the
- * numbers.
+ * `stated`. The registrar can then sign the same totals again, but only after confirming the numbers anew.
  */
 export function stepOf(
   sheet: CountingSheet,

@@ -50,7 +50,7 @@ export function areTotalsDue(record: ElectionRecord, { files }: Situation): bool
 }
 
 /** The task of reporting the totals of the paper ballots. It exists if the draft or a registrar speaks of any. */
-const totals: Rule = (situation) => {
+export const totalsTask: Rule = (situation) => {
   const requests = requestsIn(situation, 'totals')
   // Agreed totals would rule out the reopening that too few ballots call for.
   const ready = requests.filter(({ record, waiting }) => waiting || !hasTooFewBallots(record))
@@ -125,5 +125,5 @@ const attendance: Rule = ({ files, now }) => {
   return now >= Date.parse(files.attendance) ? todo('attendance') : { id: 'attendance', state: 'awaited' }
 }
 
-export const BEFORE_RESULT: readonly Rule[] = [totals, release]
+export const BEFORE_RESULT: readonly Rule[] = [totalsTask, release]
 export const AFTER: readonly Rule[] = [provisional, declare, print, result, putAway, attendance]

@@ -137,7 +137,7 @@ function detailsFrom(form: Form, draft: DraftContent, { hasRules }: Context): Pa
 }
 
 function ballotFields(texts: Texts, view: DraftView): Content {
-  const { draft, errors, hasRules } = view
+  const { draft, hasRules } = view
   const options = templatesFor(hasRules).map((value) => ({
     value,
     text: texts.elections.templates[value].name,

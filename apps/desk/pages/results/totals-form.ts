@@ -1,4 +1,4 @@
-/** Draws and checks the form in which the first or the second person types the paper totals. */
+/** Draws and checks the form in which a person types the paper totals. */
 
 import { arePositions } from '../../../../client/counting/index.ts'
 import { votesText } from '../../../../client/format/index.ts'
@@ -17,15 +17,15 @@ import {
   rowScale,
 } from '../../../office/reading/ballots/paper-figures.ts'
 import { doubtsAbout, isRefused } from '../../../office/reading/chain/paper-standing.ts'
+import { type Counting, formVersions } from '../../model/paper/counting.ts'
 import {
   numberIn,
-  numbersIn,
   personOf,
-  progressOf,
   type Ranked,
   rankedLeft,
   rankedOf,
   rowsLeft,
+  takeOnce,
   takesFiles,
   totalsOf,
 } from '../../model/paper/typed.ts'
@@ -35,16 +35,13 @@ import {
   labelsOf,
   lineDifferences,
   linesIn,
-  storedLines,
 } from '../../model/paper/typed-lines.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { versionOf } from '../../store/json-file.ts'
 import type { Fields } from '../../store/totals.ts'
 import {
   actions,
   block,
   type Content,
-  details,
   type Fact,
   facts,
   heading,
@@ -55,61 +52,44 @@ import {
   stack,
   withDetailBelow,
 } from '../frame/components.ts'
-import { button, electionForm, field, fieldGroup, hidden } from '../frame/fields.ts'
+import { button, electionForm, field, fieldGroup, foldedFields, hiddenFields } from '../frame/fields.ts'
 import type { FieldErrors, PageRequest } from '../page.ts'
-import { broughtHtml, type Counting } from './totals-parts.ts'
+import { broughtHtml, paperHeading } from './totals-parts.ts'
 import { type Cells, differencesTable, placeOf } from './totals-tables.ts'
 
 /** Draws the form with what this person has typed so far. It omits all on which the two people agree. */
 export function typing(
   { texts }: PageRequest,
   { uuid }: DeskElection,
-  counting: Counting,
+  papers: readonly Counting[],
   errors: FieldErrors,
 ): Html {
   const t = texts.paperTotals
-  const { sheet, typed } = counting
-  const person = personOf(typed)
-  const rows = rowsLeft(sheet, typed)
-  const left = rankedLeft(sheet, typed)
-  const fields = typed.drafts?.[person] ?? {}
-  const fieldOf = (row: Row): Html => {
-    const label = labelParts(sheet, row, t).join()
-    // Turn off autocomplete, so that the browser does not suggest what the other person typed.
-    const more = { class: 'short', inputmode: rowScale(sheet, row) ? 'text' : 'numeric', autocomplete: 'off' }
-    return block(
-      { class: 'count' },
-      field({ name: row.key, label, value: fields[row.key] ?? '', more }, errors),
-    )
-  }
-  const groups = sheet.questions.map(({ question }, i) => {
-    const lines = left.filter(({ index }) => index === i).map((one) => linesField(texts, one, fields, errors))
-    const content = [...lines, ...rows.filter((row) => row.question === i).map(fieldOf)]
-    return content.length > 0 && fieldGroup(html`<strong>${userText(question)}</strong>`, content)
-  })
-  const isLong = left.length > 0
-  const isCorrecting = isLong && typed.compared !== undefined
-  const done = button(t[`${person}Done`], 'type')
+  const person = personOf(papers[0]!.typed)
+  const isOnce = papers.every((one) => one.isOnce)
+  const withLines = papers.filter(({ sheet, typed }) => rankedLeft(sheet, typed).length > 0)
+  const isLong = withLines.length > 0 || papers.length > 1
+  const isCorrecting = !isOnce && withLines.some(({ typed }) => typed.compared !== undefined)
+  const status = { role: 'status', id: 'saving', 'data-saved': texts.saved, 'data-unsaved': texts.unsaved }
   const form = [
-    hidden('seen', progressOf(typed)),
-    hidden('version', versionOf(fields)),
-    rows.filter(({ question }) => question === undefined).map(fieldOf),
-    groups,
-    actions(done, isLong && button(texts.save, 'save', 'secondary')),
-    isLong &&
-      paragraph('', {
-        role: 'status',
-        id: 'saving',
-        'data-saved': texts.saved,
-        'data-unsaved': texts.unsaved,
-      }),
-    takesFiles(sheet, typed) && fileFields(texts, rankedOf(sheet), errors),
+    hiddenFields({ ...formVersions(papers) }),
+    papers.map((one) => [paperHeading(one), sheetFields(texts, one, errors)]),
+    actions(
+      button(isOnce ? t.check : t[`${person}Done`], 'type'),
+      isLong && button(texts.save, 'save', 'secondary'),
+    ),
+    isLong && paragraph('', status),
+    fileFields(texts, papers, errors),
   ]
+  const notes = papers.flatMap((one) => {
+    const own = stack([disagreement(texts, one), broughtHtml(texts, one)])
+    return own.text === '' ? [] : [paperHeading(one), own]
+  })
   return stack([
-    disagreement(texts, counting),
-    isCorrecting ? heading(t[`${person}Person`]) : paragraph(t[`${person}Story`]),
-    sheet.isWeighted && paragraph(t.byWeight),
-    broughtHtml(texts, counting),
+    notes.length > 0 && largePanel(notes),
+    isCorrecting ? heading(t[`${person}Person`]) : paragraph(isOnce ? t.onceStory : t[`${person}Story`]),
+    papers.length > 1 && person === 'first' && paragraph(t.leaveEmpty),
+    papers.some(({ sheet }) => sheet.isWeighted) && paragraph(t.byWeight),
     electionForm('totals', uuid, form, {
       autocomplete: 'off',
       enctype: 'multipart/form-data',
@@ -118,8 +98,31 @@ export function typing(
   ])
 }
 
+function sheetFields(texts: Texts, { sheet, typed, prefix }: Counting, errors: FieldErrors): Content {
+  const t = texts.paperTotals
+  const rows = rowsLeft(sheet, typed)
+  const fields = typed.drafts?.[personOf(typed)] ?? {}
+  const fieldOf = (row: Row): Html => {
+    const label = labelParts(sheet, row, t).join()
+    // Turn off autocomplete, so that the browser does not suggest what the other person typed.
+    const more = { class: 'short', inputmode: rowScale(sheet, row) ? 'text' : 'numeric', autocomplete: 'off' }
+    return block(
+      { class: 'count' },
+      field({ name: prefix + row.key, label, value: fields[row.key] ?? '', more }, errors),
+    )
+  }
+  const groups = sheet.questions.map(({ question }, i) => {
+    const lines = rankedLeft(sheet, typed)
+      .filter(({ index }) => index === i)
+      .map((one) => linesField(texts, { ...one, key: prefix + one.key }, fields[one.key] ?? '', errors))
+    const content = [...lines, ...rows.filter((row) => row.question === i).map(fieldOf)]
+    return content.length > 0 && fieldGroup(html`<strong>${userText(question)}</strong>`, content)
+  })
+  return [rows.filter(({ question }) => question === undefined).map(fieldOf), groups]
+}
+
 /** Draws the field for the ballots of a ranked or graded question, below an example with its answers. */
-function linesField(texts: Texts, { key, question }: Ranked, fields: Fields, errors: FieldErrors): Html {
+function linesField(texts: Texts, { key, question }: Ranked, value: string, errors: FieldErrors): Html {
   const t = texts.paperTotals
   const kind = kindOf(question) ?? 'places'
   // This example cannot be misread as a list of answers in the order of preference.
@@ -147,7 +150,7 @@ function linesField(texts: Texts, { key, question }: Ranked, fields: Fields, err
       shown('-', t.blank),
     ]),
     remark(t.asWritten),
-    field({ name: key, label: t.ballotLines, value: fields[key] ?? '', lines: 12, more }, errors),
+    field({ name: key, label: t.ballotLines, value, lines: 12, more }, errors),
     paragraph(t.onLines({ count: 1, lines: '1' }), { class: 'quiet', 'data-line-of': key, hidden: true }),
   ])
 }
@@ -157,16 +160,15 @@ export function fileKey({ index }: Ranked): string {
   return `file-${index + 1}`
 }
 
-function fileFields({ paperTotals: t }: Texts, ranked: readonly Ranked[], errors: FieldErrors): Html {
-  const fields = ranked.map((one) =>
-    field({ name: fileKey(one), label: one.question.question, type: 'file' }, errors),
+function fileFields({ paperTotals: t }: Texts, papers: readonly Counting[], errors: FieldErrors): Content {
+  const fields = papers.flatMap(({ sheet, typed, prefix, record }) =>
+    (takesFiles(sheet, typed) ? rankedOf(sheet) : []).map((one) => {
+      const label = `${prefix && `${record.draft.name}: `}${one.question.question}`
+      return field({ name: prefix + fileKey(one), label, type: 'file' }, errors)
+    }),
   )
-  const isOpen = ranked.some((one) => fileKey(one) in errors)
-  return details(
-    t.fromFile,
-    [paragraph(t.fileStory), fields, actions(button(t.readFile, 'save', 'secondary'))],
-    isOpen,
-  )
+  const content = [paragraph(t.fileStory), fields, actions(button(t.readFile, 'save', 'secondary'))]
+  return fields.length > 0 && foldedFields(t.fromFile, content)
 }
 
 /** Names the numbers and ballots on which the two people disagreed. */
@@ -191,8 +193,8 @@ function disagreement(texts: Texts, { sheet, typed }: Counting): Content {
     return differencesTable(texts, [userText(question.question), t.firstPerson, t.secondPerson], rows)
   })
   return [
-    places.length > 0 && largePanel([paragraph(t.differ), list(places)]),
-    tables.length > 0 && largePanel([paragraph(t.linesDiffer), tables]),
+    places.length > 0 && [paragraph(t.differ), list(places)],
+    tables.length > 0 && [paragraph(t.linesDiffer), tables],
   ]
 }
 
@@ -217,11 +219,7 @@ export function mistakesIn(texts: Texts, counting: Counting, fields: Fields): Fi
     if (named.length > 0) errors[key] = [...named, needs].join(' ')
   }
   if (Object.keys(errors).length > 0) return errors
-  const settled = { ...typed.settled, ...numbersIn(sheet, typed, fields) }
-  const piles = { ...typed.piles }
-  for (const { key, question } of rankedLeft(sheet, typed))
-    piles[key] = storedLines(question, fields[key] ?? '')
-  return impossibleIn(texts, counting, totalsOf(sheet, { settled, piles })!)
+  return impossibleIn(texts, counting, totalsOf(sheet, takeOnce(sheet, typed, fields))!)
 }
 
 function impossibleIn(

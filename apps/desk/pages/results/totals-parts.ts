@@ -1,56 +1,55 @@
-/**
- * Draws the totals of the paper ballots after two people have typed them in: the view before the registrar
- * signs, and the view afterwards.
- */
+/** Draws the typed totals of the paper ballots: the view before the registrar signs, and the view afterwards. */
 
-import { awaitsCount, type ElectionRecord, registrarsOf } from '../../../../core/ledger/index.ts'
+import { awaitsCount, registrarsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, userText } from '../../../office/html.ts'
+import { type Html, html, listed, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
 import { reopeningProblems } from '../../../office/plans/ending/release.ts'
-import { planTotals, signTotals, type TotalsPlan } from '../../../office/plans/paper/paper-count.ts'
-import { ballotsIn, type CountingSheet } from '../../../office/reading/ballots/paper-figures.ts'
+import {
+  type JointTotalsPlan,
+  joinTotals,
+  planTotals,
+  signJointTotals,
+  type TotalsPlan,
+} from '../../../office/plans/paper/paper-count.ts'
+import { ballotsIn } from '../../../office/reading/ballots/paper-figures.ts'
 import { fateOf, lastTotals } from '../../../office/reading/chain/paper-standing.ts'
-import { rankedOf, type Step, totalsOf } from '../../model/paper/typed.ts'
+import type { Counting } from '../../model/paper/counting.ts'
+import { rankedOf, totalsOf } from '../../model/paper/typed.ts'
 import { pilesIn } from '../../model/paper/typed-lines.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { findTask } from '../../model/tasks/index.ts'
 import { familyIn } from '../../model/tasks/task.ts'
-import type { Typed } from '../../store/totals.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
 import type { Form } from '../forms.ts'
 import {
   type Content,
   details,
-  largePanel,
+  heading,
   lead,
   linkButton,
   list,
   paragraph,
   stack,
 } from '../frame/components.ts'
-import { button, electionForm } from '../frame/fields.ts'
+import { button, electionForm, hidden } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
 import { type Signing, signingPage } from '../frame/signing.ts'
 import { linkTo, type PageRequest, type PageResponse } from '../page.ts'
 import { differencesHtml, totalsHtml } from './totals-tables.ts'
 
-/** This registrar's progress in typing and signing the paper totals. */
-export interface Counting {
-  readonly record: ElectionRecord
-  readonly sheet: CountingSheet
-  readonly registrar: Uint8Array
-  readonly typed: Typed
-  readonly step: Step
+/** Names a ballot paper, if the vote has several. */
+export function paperHeading({ record, prefix }: Counting): Content {
+  return prefix !== '' && heading(userText(record.draft.name))
 }
 
 /** Says how each ballot file was read. */
 export function broughtHtml({ paperTotals: t }: LocalTexts, { sheet, typed }: Counting): Html {
-  const panels = rankedOf(sheet).map(({ key, question }) => {
+  const notes = rankedOf(sheet).map(({ key, question }) => {
     const file = typed.files?.[key]
     if (file === undefined) return undefined
     const count = ballotsIn(pilesIn(question, typed.piles?.[key] ?? ''))
-    return largePanel([
+    return stack([
       paragraph(
         html`<strong>${userText(question.question)}</strong> ${t.fileRead({ file: file.name, count })}`,
       ),
@@ -58,51 +57,76 @@ export function broughtHtml({ paperTotals: t }: LocalTexts, { sheet, typed }: Co
       list(file.account, 'bullets', { lang: 'en', dir: 'ltr' }),
     ])
   })
-  return stack(panels)
+  return stack(notes)
 }
 
 /** Shows the typed totals for signing, or signs them. */
 export function signing(
   request: PageRequest,
   election: DeskElection,
-  counting: Counting,
+  all: readonly Counting[],
   form?: Form,
 ): Promise<PageResponse> {
-  const { texts } = request
+  const { texts, now } = request
   const t = texts.paperTotals
-  const { record, sheet, registrar, typed } = counting
-  const plan = planTotals(record, registrar, totalsOf(sheet, typed)!, election.situation.now)
-  const { totals } = plan.content
+  const namesOf = (some: readonly Counting[]): readonly string[] =>
+    some.map(({ record }) => record.draft.name)
+  const papers = all.filter(({ step }) => step === 'sign')
+  const later = all.filter(({ step }) => step === 'first')
+  const plans = papers.map(({ record, registrar, sheet, typed }) =>
+    planTotals(record, registrar, totalsOf(sheet, typed)!, election.situation.now),
+  )
+  const hasFiles = papers.some(({ typed }) => typed.files !== undefined)
+  const story = papers.every(({ isOnce }) => isOnce) ? t.compare : t.same
   const fields = { election: election.uuid }
-  const page: Signing<TotalsPlan> = {
+  const page: Signing<JointTotalsPlan> = {
     title: texts.elections.tasks.totals,
-    plan: { ...plan, warnings: reopeningProblems(familyIn(election.situation).all, request.now) },
+    plan: {
+      ...joinTotals(plans, namesOf(papers)),
+      warnings: reopeningProblems(familyIn(election.situation).all, now),
+    },
     summary: [
-      paragraph(typed.files === undefined ? t.same : t.sameWithFile),
-      totalsHtml(texts, sheet, totals),
-      rivalsHtml(texts, election, counting, plan),
-      rankedOf(sheet).length > 0 && paragraph(t.published),
-      plan.replaced && paragraph(t.replaces),
+      paragraph(hasFiles ? t.sameWithFile : story),
+      papers.map((one, i) => [
+        paperHeading(one),
+        totalsHtml(texts, one.sheet, plans[i]!.content.totals),
+        rivalsHtml(texts, election, one, plans[i]!),
+        plans[i]!.replaced && paragraph(t.replaces),
+        restartForm(texts, election, one),
+      ]),
+      later.length > 0 && paragraph(html`${t.later} ${listed(namesOf(later))}`),
+      papers.some(({ sheet }) => rankedOf(sheet).length > 0) && paragraph(t.published),
     ],
     more: [
-      typed.files && details(texts.details, broughtHtml(texts, counting)),
+      hasFiles &&
+        details(
+          texts.details,
+          papers.map((one) => broughtHtml(texts, one)),
+        ),
       // Below the button, so that the clerk does not take these totals for the ones to sign.
-      othersAgreedHtml(texts, counting, plan),
-      restartForm(texts, election),
+      papers.map(
+        (one, i) => plans[i]!.agreed && [paperHeading(one), othersAgreedHtml(texts, one, plans[i]!)],
+      ),
     ],
-    signatures: plan.signatures,
+    signatures: plans.map(({ signatures }) => signatures).sort((a, b) => b.missing - a.missing)[0],
     canBeUndone: true,
-    button: t.sign({ ballots: totals.ballots }),
+    button: plans.length > 1 ? t.signAll : t.sign({ ballots: plans[0]!.content.totals.ballots }),
     path: 'totals',
     fields: { ...fields, does: 'sign' },
-    sign: signTotals,
+    sign: signJointTotals,
     next: linkTo('totals', fields),
   }
   return signingPage(request, page, form)
 }
 
-export function restartForm(texts: Texts, { uuid }: DeskElection): Html {
-  return electionForm('totals', uuid, button(texts.paperTotals.restart, 'restart', 'plain'))
+/** Draws the button that opens the totals of one paper again. */
+export function restartForm(
+  { paperTotals: t }: Texts,
+  { uuid }: DeskElection,
+  { record, prefix, isOnce }: Counting,
+): Html {
+  const text = html`${isOnce ? t.correct : t.restart}${prefix && html` (${userText(record.draft.name)})`}`
+  return electionForm('totals', uuid, [hidden('paper', prefix), button(text, 'restart', 'plain')])
 }
 
 function othersAgreedHtml(texts: Texts, { sheet }: Counting, { agreed }: TotalsPlan): Content {
@@ -113,15 +137,18 @@ function othersAgreedHtml(texts: Texts, { sheet }: Counting, { agreed }: TotalsP
  * Draws this registrar's totals, and says which other registrars have signed different totals or have yet to
  * sign.
  */
-export function standing(request: PageRequest, election: DeskElection, counting: Counting): Html {
-  const { record, sheet, registrar } = counting
+export function standing(request: PageRequest, election: DeskElection, papers: readonly Counting[]): Html {
   const { texts } = request
   const t = texts.paperTotals
   const { situation, uuid } = election
-  const own = lastTotals(record, registrar, situation.now)!
-  const { totals } = own
-  const fate = fateOf(record, own)
-  const plan = planTotals(record, registrar, totals, situation.now)
+  const { record } = papers[0]!
+  const parts = papers.map((one) => {
+    const own = lastTotals(one.record, one.registrar, situation.now)!
+    const fate = fateOf(one.record, own)
+    const plan = planTotals(one.record, one.registrar, own.totals, situation.now)
+    return { one, totals: own.totals, fate, plan, isDisputed: fate !== 'agreed' && plan.rivals.length > 0 }
+  })
+  const isUniform = parts.every(({ fate }) => fate === parts[0]!.fate)
   const verdicts = {
     agreed: t.agreed,
     waiting: t.stated,
@@ -138,14 +165,21 @@ export function standing(request: PageRequest, election: DeskElection, counting:
     ),
   )
   return stack([
-    lead(verdicts[fate]),
-    fate !== 'agreed' && plan.rivals.length > 0 && paragraph(textOf((all) => all.totals.differ, texts.tag)),
-    totalsHtml(texts, sheet, totals),
-    othersAgreedHtml(texts, counting, plan),
-    rivalsHtml(texts, election, counting, plan),
-    totals.details === undefined && sheet.hasDetails && paragraph(t.withoutRankings),
+    isUniform && lead(verdicts[parts[0]!.fate]),
     task && awaitedHtml(request, election, task),
     task?.state === 'done' && onward,
+    parts
+      .sort((a, b) => Number(b.isDisputed) - Number(a.isDisputed))
+      .map(({ one, totals, fate, plan, isDisputed }) => [
+        paperHeading(one),
+        !isUniform && paragraph(verdicts[fate]),
+        isDisputed && paragraph(textOf((all) => all.totals.differ, texts.tag)),
+        totalsHtml(texts, one.sheet, totals),
+        othersAgreedHtml(texts, one, plan),
+        rivalsHtml(texts, election, one, plan),
+        totals.details === undefined && one.sheet.hasDetails && paragraph(t.withoutRankings),
+        restartForm(texts, election, one),
+      ]),
   ])
 }
 

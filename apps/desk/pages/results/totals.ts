@@ -1,32 +1,32 @@
 /**
- * The page for the totals of the paper ballots. Two people type the totals independently, and then the
- * registrar signs them. All registrars must state the same totals.
+ * The page for the totals of the paper ballots, with all ballot papers on one form. All registrars must state
+ * the same totals. A registrar sees the figures of the others only after typing its own.
  */
 
+import { Turns } from '../../../../core/base/index.ts'
 import { agreedTotals, statusOf } from '../../../../core/ledger/index.ts'
-import { sheetOf } from '../../../office/reading/ballots/paper-figures.ts'
 import { readPaperRankings } from '../../../office/reading/ballots/paper-files.ts'
-import { fateOf, lastTotals } from '../../../office/reading/chain/paper-standing.ts'
-import { ownRecord } from '../../model/members.ts'
+import { lastTotals } from '../../../office/reading/chain/paper-standing.ts'
+import { type Counting, countingsOf, formVersions, papersToType } from '../../model/paper/counting.ts'
 import { hasNoPaper } from '../../model/paper/strike.ts'
 import {
-  personOf,
-  progressOf,
+  areBlank,
+  hasEntries,
   rankedLeft,
   rankedOf,
+  reopened,
   restarted,
   rowsLeft,
-  stepOf,
   takeFields,
+  takeOnce,
   takesFiles,
   withDraft,
 } from '../../model/paper/typed.ts'
 import { linesOf } from '../../model/paper/typed-lines.ts'
 import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
 import { findTask } from '../../model/tasks/index.ts'
-import { isRegistrar } from '../../model/tasks/task.ts'
 import { versionOf } from '../../store/json-file.ts'
-import { type BroughtFile, type Fields, type Typed, typedFile } from '../../store/totals.ts'
+import type { BroughtFile, Fields } from '../../store/totals.ts'
 import { electionPage, type Handled } from '../elections/election-page.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
 import type { Form } from '../forms.ts'
@@ -34,7 +34,7 @@ import { paragraph } from '../frame/components.ts'
 import { quietAnswer } from '../frame/downloads.ts'
 import type { FieldErrors, Page, PageRequest, PageResponse } from '../page.ts'
 import { fileKey, mistakesIn, typing } from './totals-form.ts'
-import { type Counting, restartForm, signing, standing } from './totals-parts.ts'
+import { restartForm, signing, standing } from './totals-parts.ts'
 
 export const totalsPage: Page = electionPage({
   path: 'totals',
@@ -43,24 +43,8 @@ export const totalsPage: Page = electionPage({
   submit: takeTyped,
 })
 
-async function countingOf({ folder, situation }: DeskElection): Promise<Counting | undefined> {
-  const { registrar } = situation
-  const record = ownRecord(situation)
-  const task = findTask(situation, 'totals')
-  if (!record || !task || task.state === 'blocked' || !isRegistrar(situation)) return undefined
-  if (statusOf(record) === 'declared') return undefined
-  const typed = await typedFile(folder).read()
-  const stated = lastTotals(record, registrar!, situation.now)
-  const overruled = stated && fateOf(record, stated) === 'overruled' ? stated.number : undefined
-  const sheet = sheetOf(record)
-  return {
-    record,
-    sheet,
-    registrar: registrar!,
-    typed,
-    step: stepOf(sheet, typed, stated?.totals, overruled),
-  }
-}
+/** An autosave and a button can send the form at the same time, and it changes a file for each paper. */
+const mutex = new Turns()
 
 async function screenOf(
   request: PageRequest,
@@ -70,8 +54,8 @@ async function screenOf(
   const { texts } = request
   const { situation } = election
   const t = texts.paperTotals
-  const counting = await countingOf(election)
-  if (counting === undefined) {
+  const all = await countingsOf(request.folder, situation)
+  if (all.length === 0) {
     const task = findTask(situation, 'totals')
     const other = task?.obstacle === undefined ? t.ofOthers : texts.elections.obstacles[task.obstacle]
     const record = election.slowest?.record
@@ -87,99 +71,115 @@ async function screenOf(
       body: [paragraph(why), task && awaitedHtml(request, election, task)],
     }
   }
-  const { step, typed, record } = counting
-  if (step === 'sign') return signing(request, election, counting)
-  const isBegun =
-    step !== 'first' || Object.keys({ ...typed.settled, ...typed.piles, ...typed.compared }).length > 0
+  const open = papersToType(all)
+  if (open.length === 0 && all.some(({ step }) => step === 'sign')) return signing(request, election, all)
+  const stated = all.filter(({ step }) => step === 'stated')
+  const areAgreed = open.length > 0 && open.every(({ record }) => agreedTotals(record) !== undefined)
   return {
-    title: step === 'second' ? t.secondTitle : texts.elections.tasks.totals,
+    title: open[0]?.step === 'second' ? t.secondTitle : texts.elections.tasks.totals,
     errors,
-    notices: [
-      {
-        rank: 'know',
-        when: step !== 'stated' && agreedTotals(record) !== undefined,
-        content: paragraph(t.agreed),
-      },
-    ],
+    notices: [{ rank: 'know', when: areAgreed, content: paragraph(t.agreed) }],
     body: [
-      step === 'stated' ? standing(request, election, counting) : typing(request, election, counting, errors),
-      isBegun && restartForm(texts, election),
+      open.length > 0 && typing(request, election, open, errors),
+      open.map((one) => hasEntries(one.typed) && restartForm(texts, election, one)),
+      stated.length > 0 && standing(request, election, stated),
     ],
   }
 }
 
-async function restart(_request: PageRequest, election: DeskElection): Promise<undefined> {
-  const counting = await countingOf(election)
-  if (counting === undefined) return
-  const after = lastTotals(counting.record, counting.registrar, election.situation.now)?.number
-  await typedFile(election.folder).change((typed) => restarted(typed, after))
+function restart({ folder }: PageRequest, { situation }: DeskElection, form: Form): Handled {
+  return mutex.take(async () => {
+    const counting = (await countingsOf(folder, situation)).find(
+      ({ prefix }) => prefix === form.text('paper'),
+    )
+    if (counting === undefined) return undefined
+    const after = lastTotals(counting.record, counting.registrar, situation.now)?.number
+    await counting.file.change((typed) => (counting.isOnce ? reopened : restarted)(typed, after))
+    return undefined
+  })
 }
 
-/**
- * Returns this registrar's progress with the paper totals. Undefined if another window has changed the typed
- * numbers since the form was drawn.
- */
-async function countingSeen(election: DeskElection, form: Form): Promise<Counting | undefined> {
-  const counting = await countingOf(election)
-  return counting && form.text('seen') === progressOf(counting.typed) ? counting : undefined
+/** Returns the papers of a form; none if another window has taken a step since the form was drawn. */
+async function papersSeen(
+  { folder }: PageRequest,
+  { situation }: DeskElection,
+  form: Form,
+): Promise<readonly Counting[]> {
+  const open = papersToType(await countingsOf(folder, situation))
+  return form.text('seen') === formVersions(open).seen ? open : []
 }
 
-/** Changes the typed totals, unless another window has taken a step since the form was drawn. */
-function changeSeen({ folder }: DeskElection, form: Form, update: (typed: Typed) => Typed): Promise<Typed> {
-  return typedFile(folder).change((now) => (form.text('seen') === progressOf(now) ? update(now) : now))
-}
-
-function fieldsOf({ sheet, typed }: Counting, form: Form): Fields {
+function fieldsOf({ sheet, typed, prefix }: Counting, form: Form): Fields {
   const open = [...rowsLeft(sheet, typed), ...rankedLeft(sheet, typed)]
-  return Object.fromEntries(open.map(({ key }) => [key, form.exact(key)]))
+  return Object.fromEntries(open.map(({ key }) => [key, form.exact(prefix + key)]))
 }
 
 /** Saves the form while a person types. The answer has no version if another window has saved since. */
-async function quietly(_request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
-  const counting = await countingSeen(election, form)
-  const draftVersion = (typed: Typed): string => versionOf(typed.drafts?.[personOf(typed)] ?? {})
-  let version: string | undefined
-  if (counting !== undefined)
-    await changeSeen(election, form, (now) => {
-      if (draftVersion(now) !== form.text('version')) return now
-      const next = withDraft(now, fieldsOf(counting, form))
-      version = draftVersion(next)
-      return next
+function quietly(request: PageRequest, election: DeskElection, form: Form): Handled {
+  return mutex.take(async () => {
+    const open = await papersSeen(request, election, form)
+    if (open.length === 0 || form.text('version') !== formVersions(open).version) return quietAnswer()
+    const saved = open.map(async (one) => {
+      const typed = withDraft(one.typed, fieldsOf(one, form))
+      if (versionOf(typed) !== versionOf(one.typed)) await one.file.change(() => typed)
+      return { ...one, typed }
     })
-  return quietAnswer(version)
+    return quietAnswer(formVersions(await Promise.all(saved)).version)
+  })
 }
 
-/** Saves the form. Then reads its files if it has any, or ends the person's turn. */
 async function takeTyped(request: PageRequest, election: DeskElection, form: Form): Handled {
-  const counting = await countingSeen(election, form)
-  if (counting?.step !== 'first' && counting?.step !== 'second') return undefined
-  const fields = fieldsOf(counting, form)
-  const { refused, piles, files } = await filesIn(request, counting, form)
-  const hasFiles = Object.keys(files).length > 0
-  const isDone = form.text('does') !== 'save' && !hasFiles && Object.keys(refused).length === 0
-  const errors = isDone ? mistakesIn(request.texts, counting, fields) : refused
-  const isRight = Object.keys(errors).length === 0
-  await changeSeen(election, form, (now) => {
-    if (isDone && isRight) return takeFields(counting.sheet, now, fields)
-    const saved = withDraft(now, fields)
-    return hasFiles
-      ? { ...saved, piles: { ...now.piles, ...piles }, files: { ...now.files, ...files } }
-      : saved
-  })
-  return isRight ? undefined : screenOf(request, election, errors)
+  const errors = await mutex.take(async () =>
+    saveForm(request, await papersSeen(request, election, form), form),
+  )
+  return Object.keys(errors).length === 0 ? undefined : screenOf(request, election, errors)
+}
+
+/** Saves the form. Then reads its files if it has any, or ends the person's turn. Returns the mistakes. */
+async function saveForm(request: PageRequest, open: readonly Counting[], form: Form): Promise<FieldErrors> {
+  const parts = await Promise.all(
+    open.map(async (one) => ({
+      ...one,
+      fields: fieldsOf(one, form),
+      ...(await filesIn(request, one, form)),
+    })),
+  )
+  const hasFiles = parts.some(({ files, refused }) => Object.keys({ ...files, ...refused }).length > 0)
+  const isDone = form.text('does') !== 'save' && !hasFiles
+  // An empty paper is not counted yet, which differs from zeros. A form that changes nothing is a mistake.
+  const empty = parts.filter(({ typed, fields }) => areBlank(fields) && !hasEntries(typed))
+  const skipped = empty.length < parts.length || empty.some(({ typed }) => typed.isAgain) ? empty : []
+  const errors: Record<string, string> = {}
+  for (const part of parts.filter((one) => !skipped.includes(one))) {
+    const { prefix, record, fields, refused } = part
+    for (const [key, text] of Object.entries(isDone ? mistakesIn(request.texts, part, fields) : refused))
+      errors[key && prefix + key] ??= prefix === '' ? text : `${record.draft.name}: ${text}`
+  }
+  const endsTurn = isDone && Object.keys(errors).length === 0
+  for (const part of parts) {
+    const { sheet, fields, piles, files, isOnce } = part
+    await part.file.change((now) => {
+      const saved = withDraft(now, fields)
+      if (endsTurn && skipped.includes(part)) return { ...saved, isAgain: false }
+      if (endsTurn) return (isOnce ? takeOnce : takeFields)(sheet, now, fields)
+      if (Object.keys(files).length === 0) return saved
+      return { ...saved, piles: { ...now.piles, ...piles }, files: { ...now.files, ...files } }
+    })
+  }
+  return errors
 }
 
 /** Reads the ballot files of a form. */
 async function filesIn(
   { texts }: PageRequest,
-  { record, sheet, typed }: Counting,
+  { record, sheet, typed, prefix }: Counting,
   form: Form,
 ): Promise<{ piles: Fields; files: Record<string, BroughtFile>; refused: FieldErrors }> {
   const refused: Record<string, string> = {}
   const piles: Record<string, string> = {}
   const files: Record<string, BroughtFile> = {}
   for (const ranked of takesFiles(sheet, typed) ? rankedOf(sheet) : []) {
-    const file = await form.file(fileKey(ranked))
+    const file = await form.file(prefix + fileKey(ranked))
     if (file === undefined) continue
     const read = readPaperRankings(file.bytes, record, ranked.index)
     if (read.ok) {
@@ -192,6 +192,6 @@ async function filesIn(
 }
 
 async function sign(request: PageRequest, election: DeskElection, form: Form): Handled {
-  const counting = await countingOf(election)
-  return counting?.step === 'sign' ? signing(request, election, counting, form) : undefined
+  const all = await countingsOf(request.folder, election.situation)
+  return all.some(({ step }) => step === 'sign') ? signing(request, election, all, form) : undefined
 }

@@ -14,6 +14,7 @@ import {
 import { OfficeError } from '../../error.ts'
 import type { Session } from '../../offices.ts'
 import type { Approved, Plan } from '../../plan.ts'
+import { type Problem, problemLine } from '../../problem.ts'
 import {
   doubtsAbout,
   fateOf,
@@ -27,6 +28,7 @@ import { type AnyRequested, idOf, waitingActs } from '../../reading/chain/standi
 import { sendAndWait } from '../../transact.ts'
 import { planRequests } from '../changes/requests.ts'
 import { signRequests, timeAfter } from '../changes/send.ts'
+import { byElectorate } from '../drafts/plan.ts'
 
 /** `number` counts this registrar's statements. */
 export interface TotalsPlan extends Plan<{ readonly totals: PaperTotals; readonly number: number }> {
@@ -99,7 +101,42 @@ function nextSignature(
 }
 
 /** Publishes the totals, and returns the record that has them. */
-export async function signTotals(plan: Approved<TotalsPlan>, session: Session): Promise<ElectionRecord> {
+export function signTotals(plan: Approved<TotalsPlan>, session: Session): Promise<ElectionRecord> {
+  return publishTotals(plan, session)
+}
+
+/** The totals of several ballot papers, which a registrar approves together. */
+export interface JointTotalsPlan extends Plan<readonly TotalsPlan['content'][]> {
+  readonly parts: readonly TotalsPlan[]
+}
+
+/** Joins the plans of the papers with these names. A doubt that all of them share appears once. */
+export function joinTotals(parts: readonly TotalsPlan[], names: readonly string[]): JointTotalsPlan {
+  const named = (problem: Problem, name: string): Problem => ({
+    ...problem,
+    message: (t) => `${name}: ${problem.message(t)}`,
+  })
+  return {
+    act: 'totals',
+    office: 'registrar',
+    elections: parts.flatMap(({ elections }) => elections),
+    content: parts.map(({ content }) => content),
+    problems: byElectorate(
+      names,
+      parts.map(({ problems }) => problems),
+      problemLine,
+      named,
+    ),
+    parts,
+  }
+}
+
+/** Publishes a request for each paper, so that a dispute about one box holds up no other. */
+export async function signJointTotals({ parts }: Approved<JointTotalsPlan>, session: Session): Promise<void> {
+  for (const part of parts) await publishTotals(part, session)
+}
+
+async function publishTotals(plan: TotalsPlan, session: Session): Promise<ElectionRecord> {
   const { record, time } = await session.client.election(plan.elections[0]!)
   if (!applies('requests', record)) return signStatement(plan, session)
   const next = nextSignature(record, session.key.publicKey, plan.content.totals, timeAfter(time))

@@ -1,0 +1,79 @@
+/** Reads how far this registrar is with the paper totals of each ballot paper of a vote. */
+
+import { type ElectionRecord, statusOf } from '../../../../core/ledger/index.ts'
+import { planTotals } from '../../../office/plans/paper/paper-count.ts'
+import { type CountingSheet, sheetOf } from '../../../office/reading/ballots/paper-figures.ts'
+import { fateOf, lastTotals } from '../../../office/reading/chain/paper-standing.ts'
+import { ElectionFolder } from '../../store/election.ts'
+import type { DeskFolder } from '../../store/folder.ts'
+import { type JsonFile, versionOf } from '../../store/json-file.ts'
+import { type Typed, typedFile } from '../../store/totals.ts'
+import { singleMember } from '../members.ts'
+import { totalsTask } from '../tasks/after.ts'
+import { isRegistrar, type Situation } from '../tasks/task.ts'
+import { areBlank, hasEntries, personOf, progressOf, type Step, stepOf } from './typed.ts'
+
+/** This registrar's progress in typing and signing the totals of one ballot paper. */
+export interface Counting {
+  readonly record: ElectionRecord
+  readonly sheet: CountingSheet
+  readonly registrar: Uint8Array
+  readonly file: JsonFile<Typed>
+  readonly typed: Typed
+  readonly step: Step
+  /** Whether one entry is enough at this desk, because another registrar must sign the same numbers. */
+  readonly isOnce: boolean
+  /** Begins the names of this paper's form fields. Empty if the vote has only one paper. */
+  readonly prefix: string
+}
+
+/** Returns the papers whose totals this desk can state now. */
+export async function countingsOf(desk: DeskFolder, situation: Situation): Promise<readonly Counting[]> {
+  const { members, registrar, now } = situation
+  const all = members.map(async (member, i): Promise<Counting[]> => {
+    const { record } = member
+    const own = { ...situation, ...singleMember(member) }
+    const { state = 'blocked' } = totalsTask(own) ?? {}
+    if (!registrar || !isRegistrar(own) || state === 'blocked' || statusOf(record) === 'declared') return []
+    const file = typedFile(new ElectionFolder(desk, record.draft.uuid))
+    const typed = await file.read()
+    const sheet = sheetOf(record)
+    const stated = lastTotals(record, registrar, now)
+    const fate = stated && fateOf(record, stated)
+    let step = stepOf(sheet, typed, stated?.totals, fate === 'overruled' ? stated?.number : undefined)
+    // Registrars who sign at the same moment can make two requests with equal totals. One must join the other.
+    if (
+      step === 'stated' &&
+      fate === 'waiting' &&
+      !planTotals(record, registrar, stated!.totals, now).isStated
+    )
+      step = stepOf(sheet, typed, undefined)
+    // An earlier desk can be between its two people.
+    const isOnce = record.draft.registrarThreshold > 1 && typed.first === undefined
+    return [
+      { record, sheet, registrar, file, typed, step, isOnce, prefix: members.length > 1 ? `p${i + 1}-` : '' },
+    ]
+  })
+  return (await Promise.all(all)).flat()
+}
+
+/** Returns the papers that the form asks for now. Papers that were left empty wait until the others are signed. */
+export function papersToType(all: readonly Counting[]): readonly Counting[] {
+  const at = (wanted: Step): readonly Counting[] => all.filter(({ step }) => step === wanted)
+  if (at('second').length > 0) return at('second')
+  const isBegun = at('first').some(
+    ({ typed }) => typed.isAgain || hasEntries(typed) || !areBlank(typed.drafts?.first),
+  )
+  return isBegun || at('sign').length === 0 ? at('first') : []
+}
+
+/** Returns the hashes by which a form notices another window's steps (`seen`) and its typing (`version`). */
+export function formVersions(papers: readonly Counting[]): {
+  readonly seen: string
+  readonly version: string
+} {
+  return {
+    seen: versionOf(papers.map(({ record, typed }) => [record.draft.uuid, progressOf(typed)])),
+    version: versionOf(papers.map(({ typed }) => typed.drafts?.[personOf(typed)] ?? {})),
+  }
+}

@@ -114,7 +114,7 @@ export async function cast(
   const { client, transport, trust, network } = daemons
   const addresses = network.nodes.map(({ address }) => address)
   const takers = await reachTakers(transport, addresses, DESK)
-  const { height } = await client.elections()
+  const { height } = await client.validators()
   const { blockIntervalMs } = trust.genesis.parameters
   return runLoad(
     { ...load, settle: SETTLE_S },

@@ -78,6 +78,8 @@ export interface Plan {
   readonly areDistinct?: boolean
   /** Number of rests before the election is drafted. */
   readonly rests?: number
+  /** Blocks before the election is drafted, and the time that they span. */
+  readonly history?: { readonly ms: number; write(chain: Chain, certify: Certify): Promise<void> }
   /** The version with which the network begins. Default: 1, with which the published figures were measured. */
   readonly protocolVersion?: number
   /** Instead of the default ones. */
@@ -156,7 +158,16 @@ type Homes = Omit<MadeNetwork, keyof typeof NO_CHAIN>
 
 async function makeHomes(
   directory: string,
-  { validators, protocolVersion = 1, placeOf, genesis: kept, parameters, rests = 0, logLevel = 'warn' }: Plan,
+  {
+    validators,
+    protocolVersion = 1,
+    placeOf,
+    genesis: kept,
+    parameters,
+    rests = 0,
+    history,
+    logLevel = 'warn',
+  }: Plan,
 ): Promise<Homes> {
   const known = kept !== undefined && existsSync(kept) ? new Uint8Array(await readFile(kept)) : undefined
   const ports = known === undefined ? await freePorts(2 * validators) : portsIn(known)
@@ -175,7 +186,7 @@ async function makeHomes(
   const trustees = nodes.map(({ name, keys }) => ({ name, publicKey: trusteePublicKey(keys.trusteeSeed) }))
   const genesis = {
     ...aGenesis({ network: 'bench', registrars: 1, trustees, protocolVersion }),
-    time: Date.now() - DAY_MS - rests * longestRestMs(protocolVersion),
+    time: Date.now() - DAY_MS - (history?.ms ?? 0) - rests * longestRestMs(protocolVersion),
     validators: nodes.map(({ name, address }) => ({ name, publicKey: keyOf(name), addresses: [address] })),
     parameters: { ...DEFAULT_PARAMETERS, ...parameters },
   }
@@ -207,6 +218,7 @@ async function makeChain(
     abstaining = 0,
     others = 0,
     rests = 0,
+    history,
     areDistinct = false,
     draft: own,
   }: Plan,
@@ -228,6 +240,7 @@ async function makeChain(
     }
     for (let made = 0; made < rests; made += RESTS_A_WRITE)
       await chain.commitAll(restsAfter(chain, Math.min(RESTS_A_WRITE, rests - made), certify))
+    await history?.write(chain, certify)
     const credentials = fillingCredentials(ballots + spare + abstaining)
     const opensAt = chain.state().head.time + DAY_MS / 2
     const aNewDraft = () =>
@@ -287,7 +300,7 @@ async function makeChain(
   }
 }
 
-type Certify = (block: WholeBlock) => Certificate
+export type Certify = (block: WholeBlock) => Certificate
 
 /** Returns a function that signs a block with the keys of all validators. */
 function certifier(networkId: Uint8Array, nodes: Homes['nodes']): Certify {

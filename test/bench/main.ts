@@ -68,6 +68,16 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     options: { rate: 2000, seconds: 10 },
     load: async () => ({ run: (await import('./network-vs-etcd.ts')).runBesideRelease }),
   },
+  age: {
+    what: 'start, memory, pages, old receipts and backups after ten years, beside a new network',
+    options: { scale: 100, seconds: 10 },
+    load: () => import('./age.ts'),
+  },
+  'age-no-backups': {
+    what: 'the same without the backups, which take longest',
+    options: { scale: 100, seconds: 10 },
+    load: async () => ({ run: (await import('./age.ts')).runWithoutBackups }),
+  },
   'cold-start': {
     what: 'how soon ballots are final on four daemons that have just started, beside warm ones',
     options: { rate: 1000, seconds: 20 },
@@ -223,6 +233,7 @@ const OPTIONS = [
   'seconds',
   'reading',
   'idle',
+  'scale',
 ] as const
 const OPTION_MAX = 1_000_000
 
@@ -298,6 +309,7 @@ const none: Options = {
   seconds: 0,
   reading: 0,
   idle: 0,
+  scale: 0,
 }
 for (const name of wanted.names) {
   const { options, load } = MEASUREMENTS[name]!

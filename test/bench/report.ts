@@ -17,6 +17,8 @@ export interface Options {
   readonly reading: number
   /** Seconds for which daemons have no voter before the measurement. */
   readonly idle: number
+  /** The size in percent of the full one. */
+  readonly scale: number
 }
 
 /**

@@ -82,7 +82,12 @@ function taking(chain: TestChain): NonNullable<Lies['submit']> {
     })
 }
 
-async function makeFolder(directory: string, { genesis }: TestChain, peer: string): Promise<string> {
+/** Makes the folder of a desk that has the first registrar's key. */
+export async function makeFolder(
+  directory: string,
+  { genesis }: Pick<TestChain, 'genesis'>,
+  peer: string,
+): Promise<string> {
   const folder = join(directory, 'desk')
   const keys = join(folder, 'keys', 'registrar')
   await mkdir(keys, { recursive: true })
@@ -97,7 +102,7 @@ async function makeFolder(directory: string, { genesis }: TestChain, peer: strin
 type Step = (name: string, work: () => Promise<Reply>) => Promise<Reply>
 
 /** Runs a desk, and notes what it uses for each step. */
-async function atTheDesk(
+export async function atTheDesk(
   folder: string,
   note: Note,
   use: (browser: Browser, step: Step) => Promise<void>,

@@ -1,0 +1,194 @@
+/**
+ * Compares a network in its tenth year (`aged-network.ts`) with a new one. `--scale` is its age in percent.
+ *
+ * - Start: the processor time until one daemon is ready, and its memory then; the medians of three starts.
+ * - Pages: the bytes that a node sends until Chromium shows "Start" at the plain address, and until a new desk
+ *   shows its list of elections.
+ * - Receipts: how soon a ballot a second is final on four daemons, while one client checks a receipt of each
+ *   of the 100 largest old elections in turn.
+ * - Backup: the processor time of a second backup, beside copying and hashing the database's files. The network
+ *   has run between the two backups.
+ */
+import { createHash } from 'node:crypto'
+import { once } from 'node:events'
+import { appendFile, copyFile, mkdir, readdir, readFile } from 'node:fs/promises'
+import { type AddressInfo, connect, createServer } from 'node:net'
+import { join } from 'node:path'
+import { pipeline } from 'node:stream'
+import { freePorts } from '../../apps/cli/ports.ts'
+import { assert } from '../../core/base/index.ts'
+import { dataPaths } from '../../node/home/home.ts'
+import { startChromium } from '../browser/chromium.ts'
+import { type AgedNetwork, withAgedNetwork } from './aged-network.ts'
+import { cast, cpuMsOf, type Daemons, residentMemory, withDaemons, withProcesses } from './daemons.ts'
+import { atTheDesk, makeFolder } from './growth/desk.ts'
+import { measured } from './measured.ts'
+import { median, type Options, progress, type Report } from './report.ts'
+
+const HALF_YEARS = 20
+const STARTS = 3
+const RECEIPTS = 100
+const PAGE_TIMEOUT_MS = 180_000
+
+type Figures = Readonly<Record<string, readonly [value: number, unit: string]>>
+
+export async function run(report: Report, { scale, seconds }: Options, hasBackups = true): Promise<void> {
+  const young = await withAgedNetwork(0, (network) => measure(network, seconds))
+  await withAgedNetwork(Math.ceil((HALF_YEARS * scale) / 100), async (network) => {
+    const { old, nodes, directory } = network
+    report('age/elections', old.length, 'ended', {
+      note: `${old.reduce((sum, { voters }) => sum + voters, 0)} entries on their rolls`,
+    })
+    const backUp = () => measured(['backup', '--home', nodes[0]!.home, '--into', join(directory, 'backups')])
+    if (hasBackups) report('age/first-backup', (await backUp()).cpuMs, 'ms of processor')
+    for (const [name, [value, unit]] of Object.entries(await measure(network, seconds)))
+      report(`age/${name}`, value, unit, young[name] && { against: ['a new network', young[name][0]] })
+    if (!hasBackups) return
+    const { cpuMs, peak } = await backUp()
+    const against = ['copying and hashing', await copyAndHashMs(network)] as const
+    report('age/second-backup', cpuMs, 'ms of processor', {
+      against,
+      note: `${Math.round(peak)} MB at the peak`,
+    })
+  })
+}
+
+export function runWithoutBackups(report: Report, options: Options): Promise<void> {
+  return run(report, options, false)
+}
+
+async function measure(network: AgedNetwork, seconds: number): Promise<Figures> {
+  progress(`measuring the network with ${network.old.length} ended elections`)
+  const [port = 0] = await freePorts(1)
+  await appendFile(join(network.nodes[0]!.home, 'node.yaml'), `\npages: {"listen": "127.0.0.1:${port}"}\n`)
+  const start = await measureStart(network)
+  return withDaemons(network, async (daemons) => {
+    // The first ballot waits until the daemons have found each other.
+    await cast(daemons, { ballots: network.spare.slice(0, 1), rate: 1, warmUp: 0, seconds: 1 })
+    return {
+      ...start,
+      'voter-bytes': [await kilobytesFrom(port, openPage), 'kB'],
+      ...(await measureDesk(network, port)),
+      ...(await measureReceipts(network, daemons, seconds)),
+    }
+  })
+}
+
+async function measureStart({ nodes }: AgedNetwork): Promise<Figures> {
+  const starts: Record<'cpuMs' | 'own' | 'peak', number>[] = []
+  while (starts.length < STARTS)
+    await withProcesses(nodes.slice(0, 1), async ([pid = 0]) =>
+      starts.push({ cpuMs: await cpuMsOf(pid), ...(await residentMemory(pid)) }),
+    )
+  return {
+    start: [median(starts.map(({ cpuMs }) => cpuMs)), 'ms of processor'],
+    memory: [median(starts.map(({ own }) => own)), 'MB'],
+    'peak-with-mapped-files': [median(starts.map(({ peak }) => peak)), 'MB'],
+  }
+}
+
+/** Gives `use` an address that leads to this port, and counts what the port sends meanwhile. */
+async function kilobytesFrom(port: number, use: (address: string) => Promise<void>): Promise<number> {
+  let bytes = 0
+  const relay = createServer((client) => {
+    const node = connect(port, '127.0.0.1').on('data', ({ length }) => {
+      bytes += length
+    })
+    pipeline(client, node, client, () => undefined)
+  })
+  await once(relay.listen(0, '127.0.0.1'), 'listening')
+  await use(`http://127.0.0.1:${(relay.address() as AddressInfo).port}/`).finally(() => relay.close())
+  return bytes / 1000
+}
+
+async function openPage(address: string): Promise<void> {
+  const browser = await startChromium()
+  try {
+    const page = await browser.newPage({ locale: 'en' })
+    page.setDefaultTimeout(PAGE_TIMEOUT_MS)
+    await page.goto(address)
+    await page.getByRole('button', { name: 'Start' }).waitFor()
+  } finally {
+    await browser.close()
+  }
+}
+
+async function measureDesk({ directory, trust }: AgedNetwork, port: number): Promise<Figures> {
+  let [cpuMs, pageBytes] = [0, 0]
+  const kilobytes = await kilobytesFrom(port, async (address) =>
+    atTheDesk(
+      await makeFolder(directory, trust, address),
+      (_, used) => {
+        cpuMs += used.cpuMs ?? 0
+      },
+      async (browser, step) => {
+        const { text, bytes } = await step('elections', () => browser.open('elections'))
+        assert(text.includes('The bridge'), 'the desk lists the open election')
+        pageBytes = bytes.length
+      },
+    ),
+  )
+  return {
+    'desk-bytes': [kilobytes, 'kB'],
+    'desk-page': [pageBytes / 1000, 'kB'],
+    'desk-time': [cpuMs, 'ms of processor'],
+  }
+}
+
+/** Casts ballots for at least `seconds`, and until each receipt was checked. */
+async function measureReceipts(
+  { old, spare }: AgedNetwork,
+  daemons: Daemons,
+  seconds: number,
+): Promise<Figures> {
+  const largest = new Set(old.toSorted((a, b) => b.voters - a.voters).slice(0, RECEIPTS))
+  const receipts = old.filter((one) => largest.has(one))
+  const [checksMs, finalsMs]: [number[], number[]] = [[], []]
+  let isCasting = true
+  const check = async (): Promise<void> => {
+    while (isCasting && receipts.length > 0) {
+      const { uuid, id, credential } = receipts[checksMs.length % receipts.length]!
+      const began = performance.now()
+      assert((await daemons.client.standing(uuid, id, credential)).isOnBoard, 'an old ballot is on its board')
+      checksMs.push(performance.now() - began)
+    }
+  }
+  const vote = async (): Promise<void> => {
+    do {
+      const from = 1 + finalsMs.length * seconds
+      const { window, fates } = await cast(daemons, {
+        ballots: spare.slice(from, from + seconds),
+        rate: 1,
+        warmUp: 0,
+        seconds,
+      })
+      assert(fates.finalised === seconds, 'all ballots become final')
+      finalsMs.push(window.fromDue.max!)
+    } while (checksMs.length < receipts.length)
+    isCasting = false
+  }
+  await Promise.all([check(), vote()])
+  const memories = await Promise.all(daemons.pids.map(residentMemory))
+  return {
+    'slowest-ballot': [Math.max(...finalsMs), 'ms'],
+    ...(receipts.length > 0 && {
+      'median-receipt': [median(checksMs), 'ms'],
+      'slowest-receipt': [Math.max(...checksMs), 'ms'],
+    }),
+    'memory-after-receipts': [Math.max(...memories.map(({ own }) => own)), 'MB'],
+  }
+}
+
+async function copyAndHashMs({ directory, nodes }: AgedNetwork): Promise<number> {
+  const [from, to] = [dataPaths(nodes[0]!.home).database, join(directory, 'plain-copy')]
+  await mkdir(to)
+  const before = process.cpuUsage()
+  for (const name of await readdir(from)) {
+    await copyFile(join(from, name), join(to, name))
+    createHash('sha256')
+      .update(await readFile(join(to, name)))
+      .digest()
+  }
+  const { user, system } = process.cpuUsage(before)
+  return (user + system) / 1000
+}

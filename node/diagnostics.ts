@@ -14,7 +14,9 @@ import {
   electionCeremony,
   elections,
   governance,
+  type LifetimeUsage,
   lastChance,
+  lifetimeUsage,
   type Measure,
   type Phase,
   type State,
@@ -31,7 +33,7 @@ import { type Check, checksOf } from './health/checks.ts'
 import { type CopyReport, copyReport } from './health/copies.ts'
 import type { Faults } from './health/faults.ts'
 import type { PastHeight, PastHeights } from './health/heights.ts'
-import { MAX_TASKS_OF_A_KIND, MAX_WAITING_ELECTIONS } from './health/limits.ts'
+import { MAX_TASKS_OF_A_KIND, MAX_WAITING_ELECTIONS, NEAR_LIMIT_SHARE } from './health/limits.ts'
 import type { PeerRelease, Releases } from './health/releases.ts'
 import { type Situation, situationsOf } from './health/situations.ts'
 import { type Presence, type VitalsSources, vitalsOf } from './health/vitals.ts'
@@ -150,6 +152,8 @@ export interface Diagnostics {
   readonly liveCopies?: readonly CopyReport[]
   /** Whether the validator signs nothing until a live copy answers or the operator consents. */
   readonly awaitsConsent?: boolean
+  /** The limits over the network's life of which most is used. Older releases report none. */
+  readonly nearLimits?: readonly LifetimeUsage[]
   /** The transactions that wait for a block, their bytes, and those that are being verified. */
   readonly pool: { readonly transactions: number; readonly bytes: number; readonly verifying: number }
   /** The number of elections in each phase. */
@@ -259,6 +263,7 @@ export function diagnose(sources: Sources): Diagnostics {
     faults: vitals.faults,
     liveCopies: recovery.copies().map((copy) => copyReport(copy, vitals)),
     awaitsConsent: recovery.awaitsConsent,
+    nearLimits: lifetimeUsage(state).filter(({ used, max }) => used >= NEAR_LIMIT_SHARE * max),
     pool: { transactions: pool.size, bytes: pool.bytes, verifying: pool.verifying },
     ...electionsReport(records),
     waitingElections,

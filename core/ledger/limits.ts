@@ -64,9 +64,11 @@ export const MAX_OFFICE_CHANGES = 8
  * from every validator.
  */
 export const MAX_GOVERNANCE_BYTES: number = 1 << 20
-/** Maximum number of amendments to a genesis file: enough for one every two weeks for twenty years. */
+/** Maximum number of amendments to a genesis file before protocol version 6. */
 export const MAX_AMENDMENTS = 512
-export const MAX_AMENDMENTS_BYTES: number = MAX_AMENDMENTS * (MAX_MEASURE_BYTES + 17)
+/** Maximum number of amendments from protocol version 6 on: three a week for fifty years. */
+export const MAX_AMENDMENTS_EVER = 8192
+export const MAX_AMENDMENTS_BYTES: number = MAX_AMENDMENTS_EVER * (MAX_MEASURE_BYTES + 17)
 /**
  * Maximum size of a proof of the governance state and the amendments, including its Merkle branch and the
  * keys of all validators.

@@ -99,6 +99,8 @@ const BLOCK_RULES = {
   pollCopies: 'hasReconciliation',
   /** Empty blocks are rarer while the network only waits for ballots or for a meeting's chair. */
   slowHeartbeat: 'hasReconciliation',
+  /** The genesis file can have more than 512 amendments. */
+  moreAmendments: 'hasReconciliation',
 } as const
 
 /** The rules that an election follows from the upgrade on, whenever it was drafted. */

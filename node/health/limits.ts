@@ -58,6 +58,8 @@ export const MAX_LAG_MS = 1500
  * current or the previous interval.
  */
 export const MACHINE_INTERVAL_MS = 5000
+/** The share of a limit over the network's life at which it becomes a task. The rest lasts a third as long. */
+export const NEAR_LIMIT_SHARE = 0.75
 /** How often the event loop is sampled. A measured delay can be too short by this much. */
 export const LAG_SAMPLE_MS = 100
 export const RESTING_LAG_SAMPLE_MS = 1000

@@ -35,6 +35,7 @@ export const TASK_CODES = [
   'release',
   'motion',
   'protocol',
+  'limit',
   'log',
   'visitors',
 ] as const
@@ -83,6 +84,7 @@ export type NodeFacts = Pick<
   | 'faults'
   | 'liveCopies'
   | 'awaitsConsent'
+  | 'nearLimits'
 >
 
 interface Facts {
@@ -110,6 +112,7 @@ const RULES: Readonly<Record<TaskCode, Rule>> = {
   release: releaseTasks,
   motion: motionTasks,
   protocol: protocolTasks,
+  limit: limitTasks,
   log: logTasks,
   visitors: visitorTasks,
 }
@@ -338,6 +341,25 @@ function motionTasks({ node, atHome }: Facts): ReturnType<Rule> {
     text: `A motion of ${proposer} waits for your decision. Undecided, it lapses after height ${until}.`,
     command: shell`psephos governance list ${atHome}`,
   }))
+}
+
+function limitTasks({ network, atHome }: Facts): ReturnType<Rule> {
+  if (network === undefined || network.isCatchingUp) return []
+  return (network.nearLimits ?? []).slice(0, MAX_TASKS_OF_A_KIND).map(({ limit, name, used, max }) =>
+    limit === 'amendments'
+      ? {
+          urgency: 'soon',
+          text: `The validators have made ${used} of ${max} possible amendments. Protocol version 6 allows more.`,
+          command: shell`psephos governance propose upgrade --protocol ${`${network.protocol.version + 1}`} ${atHome}`,
+        }
+      : {
+          urgency: 'soon',
+          text:
+            `The administrator ${name} has used ${Math.floor((100 * used) / max)}% of the room that one key has ` +
+            'for elections. Ask for the card of a new key, and admit it between two elections.',
+          command: shell`psephos governance propose join CARD --in-place-of NAME ${atHome}`,
+        },
+  )
 }
 
 function protocolTasks({ node, network, atHome }: Facts): ReturnType<Rule> {

@@ -21,7 +21,6 @@ import {
   genesisState,
   innerBallotIds,
   loadStateFrom,
-  MAX_AMENDMENTS,
   type State,
   setEnds,
   stateRoot,
@@ -198,7 +197,7 @@ async function storedSets(store: ChainStore, { genesis, networkId }: Trust): Pro
     networkId,
     validatorSets: { at: (height) => ({ keys: validatorKeysOf(at(height)) }), isCertain: () => true },
   }
-  for (const height of setEnds(amended, 1, store.height(), MAX_AMENDMENTS)) {
+  for (const height of setEnds(amended, 1, store.height(), list.value.length)) {
     const stored = await store.block(height)
     const block = stored && decodeBlock(stored.block)
     if (stored === undefined || block?.ok !== true || !proveBlock(stored, rules).ok) return undefined

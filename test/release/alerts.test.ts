@@ -55,8 +55,8 @@ const proposeUpgrade = (home: string): Promise<unknown> =>
 /** The alert, the network whose first node it must name, and the cause. */
 type Case = readonly [alert: string, of: 'lone' | 'pair' | 'old', cause: (stage: Stage) => unknown]
 
-/** The case of each kind of task. They run in this order. */
-const CASES: Readonly<Record<TaskCode, Case>> = {
+/** The case of each kind of task, except `limit`, which needs years of decisions. They run in this order. */
+const CASES: Readonly<Record<Exclude<TaskCode, 'limit'>, Case>> = {
   backup: [
     'PsephosTask',
     'lone',

@@ -107,6 +107,9 @@ const REPORT = z.looseObject({
     .optional(),
   liveCopies: listOf(z.looseObject({ peerId: TEXT, state: TEXT })).optional(),
   awaitsConsent: FLAG.optional(),
+  nearLimits: listOf(
+    z.looseObject({ limit: TEXT, name: TEXT.optional(), used: NUMBER, max: NUMBER }),
+  ).optional(),
   pool: z.looseObject(all<Report['pool']>(NUMBER, 'transactions', 'bytes', 'verifying')),
   elections: recordOf(NUMBER),
   statuses: recordOf(NUMBER).optional(),

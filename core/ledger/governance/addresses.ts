@@ -14,13 +14,14 @@
  */
 import { equalBytes, ok, refuse } from '../../base/index.ts'
 import { isAddress } from '../genesis.ts'
-import { ADDRESS_INTERVAL_BLOCKS, MAX_AMENDMENTS, MAX_MEASURE_BYTES } from '../limits.ts'
+import { ADDRESS_INTERVAL_BLOCKS, MAX_MEASURE_BYTES } from '../limits.ts'
 import { type Amendment, genesisAt } from '../state/amendments.ts'
 import type { ChangeLog } from '../state/image.ts'
 import { type Amending, encodeMeasure } from '../state/measure.ts'
 import { nextRules, type State } from '../state/state.ts'
 import type { Checked } from '../transactions/transaction.ts'
 import { withDecided } from './acceptance.ts'
+import { maxAmendments } from './lifetime.ts'
 
 type Publication = Extract<Amending, { kind: 'addresses' }>
 
@@ -38,9 +39,9 @@ export function checkPublication(state: State, author: Uint8Array, measure: Publ
   if (fault !== undefined) return invalid(fault)
   const last = lastPublication(state, author)?.measure.from
   if (last === undefined)
-    return state.inside.amendments.length < MAX_AMENDMENTS - 1
+    return state.inside.amendments.length < maxAmendments(state) - 1
       ? ok(undefined)
-      : invalid(`the genesis file has no room for another of its ${MAX_AMENDMENTS} amendments`)
+      : invalid(`the genesis file has no room for another of its ${maxAmendments(state)} amendments`)
   const awake = Math.floor(
     (nextRules(state)?.rest?.quietMs ?? Number.POSITIVE_INFINITY) / parameters.heartbeatMs,
   )

@@ -9,6 +9,7 @@
  */
 import { equalBytes, ok, refuse, toHex } from '../../base/index.ts'
 import { verifySignature } from '../../crypto/index.ts'
+import { MAX_VALIDATORS } from '../limits.ts'
 import { hasBeenValidator } from '../state/amendments.ts'
 import {
   type Conviction,
@@ -42,6 +43,8 @@ export function convictionOf(state: State, validator: Uint8Array): Conviction | 
 function checkEvidence(state: State, { validator }: Equivocation): Checked {
   if (!hasBeenValidator(state, validator))
     return refuse('unknown-validator', `no validator has the key ${toHex(validator)}`)
+  if (convictions(state).length >= MAX_VALIDATORS)
+    return refuse('already-convicted', `the state has no room for more than ${MAX_VALIDATORS} convictions`)
   const before = convictionOf(state, validator)
   return before === undefined
     ? ok(undefined)

@@ -42,6 +42,7 @@ import { nextBlock, type State } from '../state/state.ts'
 import type { Checked } from '../transactions/transaction.ts'
 import type { Genesis, GenesisValidator } from '../types.ts'
 import { convictionOf } from './evidence.ts'
+import { maxAmendments } from './lifetime.ts'
 
 type Offices = Extract<Amending, { kind: 'offices' }>
 type IsConvicted = (key: Uint8Array) => boolean
@@ -101,8 +102,10 @@ export function checkContent(
   measure: Exclude<Measure, { kind: 'addresses' }>,
 ): Checked {
   if (measure.kind === 'upgrade') return checkUpgrade(governance, measure)
-  if (state.inside.amendments.length >= limits.MAX_AMENDMENTS)
-    return invalid(`the genesis file was amended ${limits.MAX_AMENDMENTS} times, and cannot be any more`)
+  if (state.inside.amendments.length >= maxAmendments(state))
+    return invalid(
+      `the genesis file was amended ${maxAmendments(state)} times, the most that its protocol version allows`,
+    )
   if (encodeMeasure(measure).length > limits.MAX_MEASURE_BYTES)
     return invalid(`a measure has at most ${limits.MAX_MEASURE_BYTES} bytes: name fewer addresses`)
   if (measure.kind === 'offices') return checkOffices(state, measure)

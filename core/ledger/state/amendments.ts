@@ -5,7 +5,7 @@
  */
 import { equalBytes, ok, type Refusal, type Result, remembered } from '../../base/index.ts'
 import * as ssz from '../../base/ssz/index.ts'
-import { MAX_AMENDMENTS, MAX_AMENDMENTS_BYTES } from '../limits.ts'
+import { MAX_AMENDMENTS, MAX_AMENDMENTS_BYTES, MAX_AMENDMENTS_EVER } from '../limits.ts'
 import { ZERO_ROOT } from '../trees/merkle.ts'
 import type { Genesis, GenesisValidator, Party } from '../types.ts'
 import { amendmentsKey } from './image.ts'
@@ -28,24 +28,21 @@ export interface Amendment {
   readonly isAccepted: boolean
 }
 
-const amendments: ssz.Codec<readonly Amendment[]> = ssz.codecOf(
-  ssz.listOf(
-    ssz.container({
-      measure: ssz.converted(
-        MEASURE,
-        (measure) => measure,
-        (measure) => {
-          if (measure.kind === 'upgrade') throw new ssz.Unreadable('an upgrade amends nothing')
-          return measure
-        },
-      ),
-      decided: ssz.UINT64,
-      isAccepted: ssz.BOOLEAN,
-    }),
-    MAX_AMENDMENTS,
+const AMENDMENT: ssz.Schema<Amendment> = ssz.container({
+  measure: ssz.converted(
+    MEASURE,
+    (measure) => measure,
+    (measure) => {
+      if (measure.kind === 'upgrade') throw new ssz.Unreadable('an upgrade amends nothing')
+      return measure
+    },
   ),
-  MAX_AMENDMENTS_BYTES,
-)
+  decided: ssz.UINT64,
+  isAccepted: ssz.BOOLEAN,
+})
+const amendmentsUpTo = (max: number): ssz.Codec<readonly Amendment[]> =>
+  ssz.codecOf(ssz.listOf(AMENDMENT, max), MAX_AMENDMENTS_BYTES)
+const amendments = amendmentsUpTo(MAX_AMENDMENTS_EVER)
 
 export const encodeAmendments: ssz.Encode<readonly Amendment[]> = amendments.encode
 export const decodeAmendments: ssz.Decode<readonly Amendment[]> = amendments.decode
@@ -64,10 +61,12 @@ export async function amendmentsIn(
 
 /**
  * Computes the SSZ root of the amendments. Without amendments the root is all zeros, as if the state had no
- * such field.
+ * such field. A list that fits the limit of older protocol versions keeps the root that it has there.
  */
 export const amendmentsRoot: (list: readonly Amendment[]) => Uint8Array = remembered((list) =>
-  list.length === 0 ? ZERO_ROOT : amendments.root(list),
+  list.length === 0
+    ? ZERO_ROOT
+    : (list.length > MAX_AMENDMENTS ? amendments : amendmentsUpTo(MAX_AMENDMENTS)).root(list),
 )
 
 /** The part of a state that determines who holds an office. */

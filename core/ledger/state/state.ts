@@ -16,7 +16,8 @@
  *   prove that no election has a given uuid.
  * - In protocol version 1, the root of `governance` is all zeros as long as there are no decisions and no
  *   open motions.
- * - The root of `amendments` is all zeros as long as there are no amendments.
+ * - The root of `amendments` is all zeros as long as there are no amendments. With more than 512, the
+ *   list's limit is 8,192.
  */
 import { assert, changed, equalBytes, remembered } from '../../base/index.ts'
 import { BYTES32, type Codec, codecOf, listOf } from '../../base/ssz/index.ts'

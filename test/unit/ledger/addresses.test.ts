@@ -159,7 +159,7 @@ describe("a validator's new addresses", () => {
   })
 
   it('leave room for the amendment of an open motion, and need none if they replace others', () => {
-    const chain = aNetwork()
+    const chain = aNetwork({ protocolVersion: 5 })
     extend(chain, [aPublication(chain, ONE, at('a'))])
     const filler: Amendment = {
       measure: { kind: 'parameters', values: {}, from: 1 },

@@ -118,6 +118,8 @@ describe("the operator's tasks", () => {
       ['clock soon', faults({ clockJump: { byMs: -DAY_MS, isHeld: false } })],
       ['', { liveCopies: [{ peerId: 'copy', state: 'following' }] }],
       ['copy now', { liveCopies: [{ peerId: 'copy', state: 'behind' }] }],
+      ['limit soon', { nearLimits: [{ limit: 'amendments', used: 384, max: 512 }] }],
+      ['limit soon', { nearLimits: [{ limit: 'places', name: 'Clerk', used: 50_000, max: 65_536 }] }],
       ['log soon', faults({ droppedLogLines: { count: 1, agoMs: 0 } })],
       ['visitors soon', faults({ refusedVisitors: { count: 1, agoMs: 0 } })],
       ['', { ...AT_RISK, isCatchingUp: true }],

@@ -8,6 +8,7 @@ export { StorageError, type StorageErrorCode } from './errors.ts'
 export { openFileDatabase } from './file-database.ts'
 export { copyAside, moveAside, syncDirectory, systemFiles } from './files.ts'
 export { type GuardPaths, openGuards } from './guards.ts'
+export { digestBlocks, digestState } from './history-digest.ts'
 export { memoryJournal, openJournal, readJournal, saveJournal } from './journal.ts'
 export type { JournalContent } from './journal-format.ts'
 export {

@@ -13,7 +13,7 @@ import type { ClassicLevel } from 'classic-level'
 import { reasonOf } from '../core/base/index.ts'
 import { checkBatch, checkKey, checkRange } from './checks.ts'
 import { StorageError, type StorageErrorCode } from './errors.ts'
-import { MAX_OPEN_FILES } from './limits.ts'
+import { MAX_OPEN_FILES, SCAN_BYTES, SCAN_ENTRIES } from './limits.ts'
 import type { Database, Operation, Range, Upkeep } from './types.ts'
 
 /** Opens the database in a directory, or creates one there. Rejects with `locked`, `damaged` or `failed`. */
@@ -81,6 +81,20 @@ class LevelDatabase implements Database, Upkeep {
       for await (const [key, value] of found) yield [plain(key), plain(value)]
     } catch (error) {
       this.#fail(error)
+    }
+  }
+
+  async scan(
+    { from, to }: Pick<Range, 'from' | 'to'>,
+    visit: (key: Uint8Array, value: Uint8Array) => void,
+  ): Promise<void> {
+    const found = this.#level.iterator({ gte: from, lt: to, highWaterMarkBytes: SCAN_BYTES })
+    const next = (): Promise<[Uint8Array, Uint8Array][]> => found.nextv(SCAN_ENTRIES).catch(this.#fail)
+    try {
+      for (let batch = await next(); batch.length > 0; batch = await next())
+        for (const entry of batch) visit(entry[0], entry[1])
+    } finally {
+      await found.close()
     }
   }
 

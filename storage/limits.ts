@@ -65,3 +65,7 @@ export const LOCK_TIMEOUT_MS = 2000
 
 /** Maximum size of a database in one file. All its content is also held in memory. */
 export const MAX_FILE_DATABASE_BYTES: number = 256 * 1024 * 1024
+
+/** Maximum number of entries, and about how many bytes, that a scan reads at once. */
+export const SCAN_ENTRIES = 4096
+export const SCAN_BYTES = 1_048_576

@@ -53,6 +53,8 @@ export interface Upkeep {
    * space as the database uses.
    */
   compact(): Promise<void>
+  /** Visits the entries of a range in order. For many entries, this is several times as fast as `entries`. */
+  scan(range: Pick<Range, 'from' | 'to'>, visit: (key: Uint8Array, value: Uint8Array) => void): Promise<void>
 }
 
 /**

@@ -22,6 +22,7 @@ import { nodeError } from '../lifetime.ts'
 import { damageOf, type OnHeight } from '../repair/check-chain.ts'
 import { checkHome, damageOfCopy } from '../repair/check-home.ts'
 import { isEmptyDirectory } from '../repair/findings.ts'
+import type { ComparedHistory } from '../repair/verified-history.ts'
 import { inventoryOf } from './inventory.ts'
 import { MAX_NOTED_REASON_LENGTH } from './limits.ts'
 import {
@@ -51,6 +52,8 @@ interface BackupOptions {
 
 export interface Backup {
   readonly manifest: BackupManifest
+  /** Absent if the home has no chain. */
+  readonly history: ComparedHistory | undefined
   /** Whether the keys are encrypted and were not opened. */
   readonly isLocked: boolean
   /** The files of the home and of its settings that the backup lacks. */
@@ -71,9 +74,10 @@ export async function backupHome(options: BackupOptions): Promise<Backup> {
   await refuseBackup(home)
   try {
     const made = await copyHome(options)
-    await note(home, (before) =>
-      noteAfter(before, made, { at, height: made.manifest.height, place: resolve(out) }),
-    )
+    await note(home, async (before) => ({
+      ...(await noteAfter(before, made, { at, height: made.manifest.height, place: resolve(out) })),
+      verified: made.history?.present,
+    }))
     const rotates = keep !== undefined && made.missingKeys.length === 0
     return { ...made, deleted: rotates ? await rotate(dirname(out), made.manifest, keep) : [] }
   } catch (error) {
@@ -122,7 +126,13 @@ async function copyHome(options: BackupOptions): Promise<Omit<Backup, 'deleted'>
         if (await exists(join(home.directory, path))) throw error
       })
     await copyChain(draft, options)
-    const checked = await checkHome(draft, { ask: passphrase?.ask, onHeight, original: home.directory })
+    const since = { verified: (await loadNote(home.directory, 'backup'))?.verified }
+    const checked = await checkHome(draft, {
+      ask: passphrase?.ask,
+      onHeight,
+      since,
+      original: home.directory,
+    })
     await checked.chain.close()
     const inHome = (what: string): string => what.replaceAll(draft, home.directory)
     const [damage] = damageOfCopy(checked)
@@ -150,7 +160,8 @@ async function copyHome(options: BackupOptions): Promise<Omit<Backup, 'deleted'>
       files: await settleFiles(draft),
     }
     await systemFiles.replace(join(draft, BACKUP_MANIFEST), encodeManifest(manifest))
-    return { manifest, isLocked, skipped, missingKeys: faults.map(({ what }) => inHome(what)) }
+    const { history } = checked.chain
+    return { manifest, history, isLocked, skipped, missingKeys: faults.map(({ what }) => inHome(what)) }
   })
 }
 

@@ -6,7 +6,7 @@ import { statSync } from 'node:fs'
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
 import { reasonOf } from '../../core/base/index.ts'
-import { decodeHeaderOf, elections, loadStateFrom } from '../../core/ledger/index.ts'
+import { decodeHeaderOf, elections, loadLiveState } from '../../core/ledger/index.ts'
 import {
   type ChainStore,
   type Database,
@@ -41,7 +41,7 @@ const GROWTH_DAYS = 30
 export function databaseFigures(home: PublicHome): Promise<DatabaseFigures> {
   return withDatabase(home, async (database) => {
     const store = await openStoredChain(database, home.networkId)
-    const state = await loadStateFrom(home.genesis, home.networkId, store.stateEntries())
+    const state = await loadLiveState(home.genesis, home.networkId, (range) => store.stateEntries(range))
     if (!state.ok) throw new NodeError('storage-damaged', `the stored state: ${state.error.detail}`)
     const records = elections(state.value)
     const bytes = await sizeOnDisk(home)

@@ -11,7 +11,7 @@ import { systemFiles } from '../../storage/index.ts'
 import { replaceFile } from '../file-system.ts'
 import { KIB } from '../limits.ts'
 
-/** Maximum size of a note, which has a few times and two sentences. */
+/** Maximum size of a note, which has a few times, two sentences and a list of indexes. */
 const MAX_NOTE_BYTES = 16 * KIB
 
 /** When a backup began that was read back whole, its last block, and its directory. */
@@ -21,12 +21,23 @@ export interface NotedBackup {
   readonly place: string
 }
 
+/** The part of a chain that a backup has verified and that never changes (`../repair/verified-history.ts`). */
+export interface VerifiedHistory {
+  /** It has the blocks up to this height. */
+  readonly height: number
+  /** It has the lists of this many elections, except for those with these indexes. */
+  readonly elections: number
+  readonly except: readonly number[]
+  readonly sha256: string
+}
+
 /** All times are in milliseconds since 1970. */
 export interface Notes {
   readonly backup: {
     readonly good?: NotedBackup | undefined
     /** A later backup that lacks a key which the good one has. */
     readonly keyless?: NotedBackup | undefined
+    readonly verified?: VerifiedHistory | undefined
     /** The last attempt, if it failed. `isDamage` means that the home itself is damaged. */
     readonly failed?: { readonly at: number; readonly isDamage: boolean; readonly reason: string } | undefined
   }
@@ -46,12 +57,17 @@ export const NOTE_FILES: Readonly<Record<keyof Notes, string>> = {
   certificate: 'pages-certificate.json',
 }
 
+const COUNT = z.int().nonnegative()
 const NOTED = z.object({ at: z.number(), height: z.number(), place: z.string() }).optional()
 
 const SCHEMAS: { readonly [K in keyof Notes]: z.ZodType<Notes[K]> } = {
   backup: z.object({
     good: NOTED,
     keyless: NOTED,
+    verified: z
+      .object({ height: COUNT, elections: COUNT, except: z.array(COUNT), sha256: z.string() })
+      .optional()
+      .catch(undefined),
     failed: z.object({ at: z.number(), isDamage: z.boolean(), reason: z.string() }).optional(),
   }),
   damage: z.object({ at: z.number(), uuid: z.string(), name: z.string() }),

@@ -33,7 +33,7 @@ import {
 } from '../../network/index.ts'
 import type { Chain, ChainSnapshot } from '../chain/chain.ts'
 import type { Clock } from '../clock.ts'
-import { ELECTION_PROOFS_KEPT, LISTED_AT_ONCE } from './limits.ts'
+import { ELECTION_PROOFS_KEPT, LISTED_AT_ONCE, MAX_ENCLOSED_OFFICES_BYTES } from './limits.ts'
 
 export interface AnswerSource {
   readonly chain: Pick<Chain, 'state' | 'head' | 'snapshot' | 'pinLists'>
@@ -75,7 +75,12 @@ export function voterAnswer(
 ): readonly Uint8Array[] {
   const state = chain.state()
   const standing = certified(chain, encodeBallotProof(proveBallot(state, { uuid, credential })))
-  return [standing, electionProof(state, uuid), ...(wantsOffices ? [governanceProof(state)] : [])]
+  const offices = wantsOffices ? [governanceProof(state)] : []
+  return [
+    standing,
+    electionProof(state, uuid),
+    ...offices.filter(({ length }) => length <= MAX_ENCLOSED_OFFICES_BYTES),
+  ]
 }
 
 // All voters get the following alike, so each is computed once a block.

@@ -99,3 +99,5 @@ assert(ARCHIVE_PIECE_BYTES <= MAX_BLOCKS_ANSWER_BYTES, 'pieces are smaller than 
 export const RELAY_HOP_MS = 800
 /** Maximum number of nodes that a relay asks besides the validators and the peers of its settings. */
 export const MAX_RELAY_STRANGERS = 16
+/** Maximum size of the proof of offices in the answer to `voter`, which is small. A client requests a larger one. */
+export const MAX_ENCLOSED_OFFICES_BYTES = 131_072

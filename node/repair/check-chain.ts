@@ -16,11 +16,14 @@ import {
   blockId,
   decodeBlock,
   decodeWholeBlock,
+  elections,
   type Genesis,
   genesisAt,
   genesisState,
   innerBallotIds,
-  loadStateFrom,
+  isEvicted,
+  loadLists,
+  loadLiveState,
   type State,
   setEnds,
   stateRoot,
@@ -33,6 +36,7 @@ import { type ImportOptions, proveBlock } from '../chain/block-import.ts'
 import { isWhole } from '../chain/chain.ts'
 import { NodeError } from '../error.ts'
 import { MAX_REPORTED_FAULTS } from './limits.ts'
+import { type ComparedHistory, coversLists } from './verified-history.ts'
 
 /** Is called after each checked block. */
 export type OnHeight = (height: number, total: number) => void
@@ -44,8 +48,10 @@ export interface CheckedChain {
   readonly count: number
   /** Absent if the validator sets cannot be proved. */
   readonly sets?: StoredSets | undefined
-  /** The state after the last block. Absent if there is a fault. */
+  /** The state after the last block, without the lists of ended elections. Absent if there is a fault. */
   readonly state?: State | undefined
+  /** Present if the check has compared the history. */
+  readonly history?: ComparedHistory | undefined
 }
 
 /**
@@ -62,11 +68,12 @@ export function damageOf(error: unknown): string | undefined {
 /** Runs one check and notes its fault. Returns the check's value, or undefined after a fault. */
 type Look = <T>(check: () => Promise<T>) => Promise<T | undefined>
 
-/** Checks the whole chain, and collects its faults. Rejects only if the disk fails. */
+/** Checks the chain, apart from a history that `compare` finds unchanged. Rejects only if the disk fails. */
 export async function checkChain(
   store: ChainStore,
   trust: Trust,
   onHeight?: OnHeight,
+  compare?: (state: State) => Promise<ComparedHistory>,
 ): Promise<CheckedChain> {
   const faults = new Set<string>()
   let count = 0
@@ -85,9 +92,14 @@ export async function checkChain(
     if (stored === undefined) throw damaged('its blocks do not announce the validators that its state names')
     return stored
   })
-  /** The id of the previous block, or undefined if that block cannot be read. */
-  let parent: Uint8Array | undefined = genesisState(trust.genesis, trust.networkId).head.id
-  for (let at = 1; at <= height; at++) {
+  // A damaged state is reported after the blocks, because a damaged block may be its cause.
+  const loading = checkedState(store, trust)
+  const loaded = await loading.catch(() => undefined)
+  const history = loaded && compare && (await look(() => compare(loaded)))
+  const from = Math.max(1, history?.unchanged?.height ?? 0)
+  /** The id of the previous block, or undefined if that block was not read. */
+  let parent = from === 1 ? genesisState(trust.genesis, trust.networkId).head.id : undefined
+  for (let at = from; at <= height; at++) {
     const before: Uint8Array | undefined = parent
     const header = (await look(() => wholeBlock(store, at)))?.header
     parent = header && blockId(header)
@@ -100,8 +112,25 @@ export async function checkChain(
     }
     onHeight?.(at, height)
   }
-  const state = await look(() => checkedState(store, trust, parent))
-  return { height, faults: [...faults], count, sets, state: count === 0 ? state : undefined }
+  const state = await look(() => loading)
+  if (state !== undefined) await checkEndedLists(store, state, history?.unchanged, look)
+  return { height, faults: [...faults], count, sets, history, state: count === 0 ? state : undefined }
+}
+
+/** Checks the lists of ended elections one after the other, so that only one is in memory. */
+async function checkEndedLists(
+  store: ChainStore,
+  state: State,
+  unchanged: ComparedHistory['unchanged'],
+  look: Look,
+): Promise<void> {
+  for (const [index, { draft }] of elections(state).entries()) {
+    if (coversLists(unchanged, index) || !isEvicted(state, draft.uuid)) continue
+    await look(async () => {
+      const lists = await loadLists(state, draft.uuid, (range) => store.stateEntries(range))
+      if (!lists.ok) throw damaged(`the stored state: ${lists.error.detail}`)
+    })
+  }
 }
 
 async function wholeBlock(store: ChainStore, height: number): Promise<Block> {
@@ -146,20 +175,18 @@ async function checkEntries(
     })
 }
 
-/** Loads the stored state, and checks it against the last block, whose id is `head` if that is given. */
-export async function checkedState(
-  store: ChainStore,
-  { genesis, networkId }: Trust,
-  head?: Uint8Array,
-): Promise<State> {
-  const state = await loadStateFrom(genesis, networkId, store.stateEntries())
+/** Loads the stored state without the lists of ended elections, and checks it against the last block. */
+export async function checkedState(store: ChainStore, { genesis, networkId }: Trust): Promise<State> {
+  const state = await loadLiveState(genesis, networkId, (range) => store.stateEntries(range))
   if (!state.ok) throw damaged(`the stored state: ${state.error.detail}`)
   const height = store.height()
-  if (state.value.head.height !== height || (head !== undefined && !equalBytes(state.value.head.id, head)))
+  const header = height === 0 ? undefined : (await wholeBlock(store, height)).header
+  if (
+    state.value.head.height !== height ||
+    !equalBytes(state.value.head.id, header ? blockId(header) : networkId)
+  )
     throw damaged(`the stored state is not that of block ${height}`)
-  if (height === 0) return state.value
-  const { header } = await wholeBlock(store, height)
-  if (!equalBytes(header.stateRoot, stateRoot(state.value)))
+  if (header !== undefined && !equalBytes(header.stateRoot, stateRoot(state.value)))
     throw damaged(`the stored state has not the root of block ${height}`)
   return state.value
 }

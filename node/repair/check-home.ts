@@ -23,6 +23,8 @@ import type { Signatory } from './signed-slots.ts'
 
 export interface CheckOptions extends FileOptions {
   readonly onHeight?: OnHeight | undefined
+  /** Only for backups: see `checkDatabase`. */
+  readonly since?: Parameters<typeof checkDatabase>[3]
 }
 
 /** The validators, as far as the home's own files know them. */
@@ -50,7 +52,9 @@ export async function checkHome(directory: string, options: CheckOptions = {}): 
   const files = await checkFiles(directory, options)
   const { trust } = files
   const paths = dataPaths(directory)
-  const chain = trust ? await checkDatabase(paths.database, trust, options.onHeight) : NO_DATABASE
+  const chain = trust
+    ? await checkDatabase(paths.database, trust, options.onHeight, options.since)
+    : NO_DATABASE
   try {
     const isUnchecked = trust === undefined && (await exists(paths.database))
     const signatory = trust && files.hasValidatorKey ? signatoryOf(trust, files, chain) : undefined

@@ -1,6 +1,7 @@
 /** Finds out whether a home's database, journal and last-signed record are sound, missing or damaged. */
 import { readdir } from 'node:fs/promises'
 import type { Trust } from '../../client/index.ts'
+import type { State } from '../../core/ledger/index.ts'
 import {
   type ChainStore,
   type Database,
@@ -14,9 +15,11 @@ import {
 } from '../../storage/index.ts'
 import { openStoredChain } from '../chain/migration.ts'
 import type { DataPaths } from '../home/home.ts'
+import type { VerifiedHistory } from '../home/notes.ts'
 import { type CheckedChain, checkChain, damageOf, type OnHeight } from './check-chain.ts'
 import type { HomeFault } from './check-keys.ts'
 import { type Signatory, signedAccordingTo, slotText } from './signed-slots.ts'
+import { compareHistory } from './verified-history.ts'
 
 export type DatabaseFinding =
   /** `height` is 0 if the database has no block yet. */
@@ -65,20 +68,26 @@ export interface CheckedDatabase extends CheckedChain {
 
 export const NO_DATABASE: CheckedDatabase = { height: 0, faults: [], count: 0, close: async () => undefined }
 
-/** Checks a database. A database that cannot be opened counts as damaged. */
+/**
+ * Checks a database. One that cannot be opened counts as damaged. With `since`, the check skips a verified
+ * history that is unchanged.
+ */
 export async function checkDatabase(
   path: string,
   trust: Trust,
   onHeight?: OnHeight,
+  since?: { readonly verified: VerifiedHistory | undefined },
 ): Promise<CheckedDatabase> {
   // Return early if there is no database, because opening one would create it.
   if (await isEmptyDirectory(path)) return NO_DATABASE
   let database: Database | undefined
   const close = async (): Promise<void> => database?.close()
   try {
-    database = await openLevelDatabase(path)
+    const opened = await openLevelDatabase(path)
+    database = opened
     const store = await openStoredChain(database, trust.networkId)
-    return { ...(await checkChain(store, trust, onHeight)), store, close }
+    const compare = since && ((state: State) => compareHistory(opened, state, since.verified))
+    return { ...(await checkChain(store, trust, onHeight, compare)), store, close }
   } catch (error) {
     const isForeign = error instanceof StorageError && error.code === 'wrong-network'
     const what = isForeign ? 'it names another network than the genesis file' : damageOf(error)

@@ -19,3 +19,5 @@ export const MAX_MARK_BYTES = 1_048_576
  * peers can explain a few.
  */
 export const MAX_UNEXPLAINED_GROWTHS = 3
+/** Maximum number of running elections that a backup's note lists. Later elections are verified each time. */
+export const MAX_UNHASHED_ELECTIONS = 1024

@@ -14,6 +14,7 @@ const BASES: Readonly<Record<TaskCode, Basis | undefined>> = {
   copy: 'claimed',
   clock: 'claimed',
   port: 'claimed',
+  limit: 'claimed',
   log: 'claimed',
   visitors: 'claimed',
   release: undefined,

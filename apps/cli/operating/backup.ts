@@ -57,7 +57,7 @@ async function makeBackup(options: BackupOptions, context: Context): Promise<voi
       onHeight: heightsTo(context),
     })
   // Only --keep needs the passphrase, so an outdated stored one must not prevent other backups.
-  const { manifest, isLocked, skipped, missingKeys, deleted } =
+  const { manifest, history, isLocked, skipped, missingKeys, deleted } =
     keep === undefined && file === undefined
       ? await backUp()
       : await withHomePassphrase(options, context, (ask, isKept) => backUp(isKept ? ask : undefined))
@@ -72,6 +72,9 @@ async function makeBackup(options: BackupOptions, context: Context): Promise<voi
     missingKeys.length > 0
       ? shell`The copy lacks a key. To see how to get it back: psephos repair --home ${home}`
       : `The copy was read back whole: files, ${isLocked ? '' : 'keys, '}and every block with its signatures.`,
+    ...(history?.unchanged?.height
+      ? [`Blocks up to ${history.unchanged.height} have the hash that they had when a backup verified them.`]
+      : []),
     ...(isLocked ? [LOCKED_KEYS] : []),
     ...(deleted.length > 0 ? [`Deleted ${count(deleted.length, 'older backup')}.`] : []),
     'Keep it as secret as the home itself. psephos restore makes a home from it.',

@@ -93,8 +93,17 @@ const LIST_KINDS = ['b', 'c', 'm', 'n', 'p', 's', 't']
 
 export const headRange = (): KeyRange => ({ from: headKey(), to: keyOf('i') })
 
-export function listRanges(election: number): readonly KeyRange[] {
-  return LIST_KINDS.map((kind) => ({ from: keyOf(kind, election), to: keyOf(kind, election + 1) }))
+/** Returns the ranges with the lists of the elections from `first` up to, but not including, `end`. */
+export function listRanges(
+  first: number,
+  end: number = first + 1,
+): readonly (KeyRange & { readonly to: Uint8Array })[] {
+  return LIST_KINDS.map((kind) => ({ from: keyOf(kind, first), to: keyOf(kind, end) }))
+}
+
+/** Returns the index of the election to which a key in {@link listRanges} belongs. */
+export function electionOfListKey(key: Uint8Array): number {
+  return key.subarray(1, 5).reduce((index, byte) => 256 * index + byte, 0)
 }
 
 /** Returns the ranges of all keys that are not in the {@link listRanges} of this many elections. */

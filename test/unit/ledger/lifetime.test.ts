@@ -12,6 +12,7 @@ import {
   type State,
   stateRoot,
   type Transaction,
+  validatorsRoot,
   verifyGovernance,
 } from '../../../core/ledger/index.ts'
 import {
@@ -51,8 +52,12 @@ describe('an old network', () => {
     extend(chain, [aMotion(chain, ONE, { version: 6, from: 4 })])
     while (chain.state.head.height < 4) extend(chain, [])
     extend(chain, [aMotionFor(chain, ONE, CLERK)])
+    const header = {
+      stateRoot: stateRoot(chain.state),
+      nextValidatorsRoot: validatorsRoot(proveGovernance(chain.state).keys),
+    }
     const proof = unwrap(decodeGovernanceProof(encodeGovernanceProof(proveGovernance(chain.state))))
-    assert.equal(unwrap(verifyGovernance(stateRoot(chain.state), proof)).amendments.length, 513)
+    assert.equal(unwrap(verifyGovernance(header, proof)).amendments.length, 513)
     assert.equal(lifetimeUsage(chain.state)[0]?.limit, 'places')
   })
 

@@ -1,0 +1,65 @@
+/**
+ * Lets a backup verify only what is new. Blocks and the lists of ended elections never change, so it compares
+ * them with their hash at the last backup. If the hash differs, everything is verified again: that finds the
+ * damage, or shows that the chain was fetched anew.
+ */
+import { createHash } from 'node:crypto'
+import {
+  electionOfListKey,
+  elections,
+  evictedUuids,
+  listRanges,
+  type State,
+} from '../../core/ledger/index.ts'
+import { digestBlocks, digestState, type Upkeep } from '../../storage/index.ts'
+import type { VerifiedHistory } from '../home/notes.ts'
+import { MAX_UNHASHED_ELECTIONS } from './limits.ts'
+
+type HistoryExtent = Omit<VerifiedHistory, 'sha256'>
+
+export interface ComparedHistory {
+  /** The earlier history, if the database still has exactly that. */
+  readonly unchanged: VerifiedHistory | undefined
+  /** The present history. It counts as verified only if the check finds no fault. */
+  readonly present: VerifiedHistory
+}
+
+/** Hashes the history of a database whose stored state is `state`, and compares it with an earlier one. */
+export async function compareHistory(
+  database: Upkeep,
+  state: State,
+  earlier: VerifiedHistory | undefined,
+): Promise<ComparedHistory> {
+  const present = extentOf(state)
+  const isBehind = earlier !== undefined && earlier.height <= present.height
+  const blocks = await digestBlocks(database, [isBehind ? earlier.height : 0, present.height])
+  const lists = await digestState(database, listRanges(0, present.elections), electionOfListKey)
+  const hashOf = (extent: HistoryExtent, ofBlocks: string): string => {
+    // The extent is hashed too, so that a damaged note cannot cover more than was verified.
+    const hash = createHash('sha256').update(
+      JSON.stringify([extent.height, extent.elections, extent.except, ofBlocks]),
+    )
+    for (const [index, digest] of [...lists].sort(([a], [b]) => a - b))
+      if (coversLists(extent, index)) hash.update(digest)
+    return hash.digest('hex')
+  }
+  return {
+    unchanged: isBehind && hashOf(earlier, blocks[0]!) === earlier.sha256 ? earlier : undefined,
+    present: { ...present, sha256: hashOf(present, blocks[1]!) },
+  }
+}
+
+/** Whether a history includes the roll and the board of the election with this index. */
+export function coversLists(history: HistoryExtent | undefined, index: number): boolean {
+  return history !== undefined && index < history.elections && !history.except.includes(index)
+}
+
+function extentOf(state: State): HistoryExtent {
+  const [records, ended] = [elections(state), new Set(evictedUuids(state))]
+  const changing = records.flatMap(({ draft }, index) => (ended.has(draft.uuid) ? [] : index))
+  return {
+    height: state.head.height,
+    elections: changing[MAX_UNHASHED_ELECTIONS] ?? records.length,
+    except: changing.slice(0, MAX_UNHASHED_ELECTIONS),
+  }
+}

@@ -1,0 +1,104 @@
+/**
+ * Hashes the entries of a chain store that never change, so that a check can skip what an earlier one has
+ * verified. It hashes keys and values, because LevelDB moves them from file to file.
+ */
+import { createHash, type Hash } from 'node:crypto'
+import { BUCKET, type Bucket, keyIn, rangeOf, uint64 } from './buckets.ts'
+import type { Range, Upkeep } from './types.ts'
+
+type Bounds = Pick<Range, 'from' | 'to'>
+
+/** Where a height stands in the keys of each index, counted from the key's end (`buckets.ts`). */
+const HEIGHT_FROM_END: readonly (readonly [Bucket, number])[] = [
+  [BUCKET.transaction, 12],
+  [BUCKET.subject, 8],
+]
+/** Small entries are collected up to this size, because each call of a hash function has a fixed cost. */
+const BUFFER_BYTES = 16_384
+
+/** The SHA-256 of a sequence of entries. Each key and value follows its length. */
+class EntryHash {
+  readonly #hash: Hash = createHash('sha256')
+  readonly #buffer = Buffer.allocUnsafe(BUFFER_BYTES)
+  #length = 0
+
+  add(key: Uint8Array, value: Uint8Array): void {
+    this.#append(key)
+    this.#append(value)
+  }
+
+  /** Returns the hash of the entries so far. More may follow. */
+  digest(): string {
+    this.#flush()
+    return this.#hash.copy().digest('hex')
+  }
+
+  #append(bytes: Uint8Array): void {
+    if (this.#length + 4 + bytes.length > BUFFER_BYTES) this.#flush()
+    this.#length = this.#buffer.writeUInt32BE(bytes.length, this.#length)
+    if (this.#length + bytes.length > BUFFER_BYTES) {
+      this.#flush()
+      this.#hash.update(bytes)
+    } else {
+      this.#buffer.set(bytes, this.#length)
+      this.#length += bytes.length
+    }
+  }
+
+  #flush(): void {
+    this.#hash.update(this.#buffer.subarray(0, this.#length))
+    this.#length = 0
+  }
+}
+
+/**
+ * Returns for each of the ascending heights a digest of the blocks, certificates and index entries up to it.
+ * Reads each entry once.
+ */
+export async function digestBlocks(database: Upkeep, heights: readonly number[]): Promise<readonly string[]> {
+  const digests = heights.map(() => '')
+  for (const bucket of [BUCKET.block, BUCKET.certificate]) {
+    const hash = new EntryHash()
+    let { from } = rangeOf(bucket)
+    for (const [index, height] of heights.entries()) {
+      const to = keyIn(bucket, uint64(height + 1))
+      await database.scan({ from, to }, (key, value) => hash.add(key, value))
+      digests[index] += hash.digest()
+      from = to
+    }
+  }
+  const hashes = heights.map(() => new EntryHash())
+  for (const [bucket, fromEnd] of HEIGHT_FROM_END)
+    await database.scan(rangeOf(bucket), (key, value) => {
+      let height = 0
+      for (let at = key.length - fromEnd; at < key.length - fromEnd + 8; at++)
+        height = 256 * height + (key[at] ?? 0)
+      for (let index = 0; index < heights.length; index++)
+        if (height <= heights[index]!) hashes[index]!.add(key, value)
+    })
+  return digests.map((digest, index) => digest + hashes[index]!.digest())
+}
+
+/** Returns a digest for each group of the saved state's entries in these ranges. A group's keys are mostly adjacent. */
+export async function digestState(
+  database: Upkeep,
+  ranges: readonly Bounds[],
+  groupOf: (key: Uint8Array) => number,
+): Promise<ReadonlyMap<number, string>> {
+  const digests = new Map<number, string>()
+  for (const { from, to } of ranges) {
+    let run: { readonly group: number; readonly hash: EntryHash } | undefined
+    const endRun = (): unknown =>
+      run && digests.set(run.group, (digests.get(run.group) ?? '') + run.hash.digest())
+    await database.scan({ from: keyIn(BUCKET.state, from), to: keyIn(BUCKET.state, to) }, (key, value) => {
+      const group = groupOf(key.subarray(1))
+      if (run?.group !== group) {
+        endRun()
+        run = { group, hash: new EntryHash() }
+      }
+      run.hash.add(key, value)
+    })
+    endRun()
+  }
+  return digests
+}

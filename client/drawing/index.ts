@@ -5,6 +5,7 @@
 
 export { type Accents, accentsOf } from './accents.ts'
 export { shownOrder } from './order.ts'
+export { drawOverview } from './overview.ts'
 export { drawLinked, drawProse, plainProse, tidyLines } from './prose.ts'
 export { drawQuestion } from './question.ts'
 export { PROSE_STYLE, RESULT_STYLE } from './style.ts'

@@ -92,11 +92,60 @@ const PICTURES = `
 .grades rect { fill: var(--accent); stroke: var(--paper) }
 .grades text { fill: var(--ink); font-size: .85em; text-anchor: middle }
 @media (forced-colors: active) {
-  .decision { --ink: CanvasText; --accent: CanvasText; --border: GrayText; --paper: Canvas }
+  .decision, .chart { --ink: CanvasText; --accent: CanvasText; --border: GrayText; --paper: Canvas }
 }
 `
 
-export const RESULT_STYLE: string = TEXT + TABLES + NARROW + PICTURES
+/** The table of a vote. A final outcome has a solid badge and bar, a provisional one has outlines. */
+const OVERVIEW = `
+.overview { table-layout: fixed; margin-block: .6em 1.2em; line-height: 1.3 }
+.overview caption { ${ONLY_FOR_SCREEN_READERS} }
+.overview tr { break-inside: avoid }
+.overview tr > :is(th, td) { padding-block: .8em; padding-inline: 0 1em; overflow-wrap: anywhere }
+.overview tr > :last-child { padding-inline-end: 0 }
+.overview thead tr > th { padding-block: .3em; border-block-end: 2px solid var(--ink); font-size: .75em;
+  color: var(--quiet); vertical-align: bottom }
+.overview thead th:first-child { inline-size: 27% }
+.overview:not(.has-checks) thead th:last-child { inline-size: 44% }
+.overview .title { font-weight: 700 }
+.overview .minor { font-size: .74em; font-weight: 400; color: var(--quiet) }
+.overview :is(.asked, .caveat) { inline-size: 100%; font-size: .8em }
+.overview .caveat { margin-block-start: .2em }
+.call strong { margin-inline-end: .2em; font-size: 1.15em; line-height: 1.2 }
+.call strong + strong { display: block }
+.is-open .call strong { font-size: 1em; font-weight: 400 }
+.call .badge { display: inline-block; padding: .1em .45em; border: 1px dashed; border-radius: .2em;
+  font-size: .7em; font-weight: 600; vertical-align: .2em }
+.is-final .badge { border: 1px solid var(--accent); color: var(--paper); background: var(--accent);
+  print-color-adjust: exact }
+.chart { display: grid; grid-template-columns: 38% minmax(15%, 1fr) auto auto; gap: .15em .5em;
+  align-items: center; font-size: .85em; font-variant-numeric: tabular-nums }
+.chart > div { display: contents }
+.chart b { font-weight: inherit; text-align: end }
+.overview .chart .minor { min-inline-size: 3.3em; font-size: .9em; text-align: end }
+.chart svg { inline-size: 100%; block-size: 1.3em; overflow: visible; direction: ltr }
+.chart line { stroke: var(--ink); stroke-width: 1.5 }
+.chart .halo { stroke: var(--paper); stroke-width: 3.5 }
+.chart .filled { fill-opacity: .6 }
+.is-ahead { font-weight: 700 }
+.is-ahead .filled { fill: var(--accent); fill-opacity: 1 }
+.is-provisional .is-ahead .filled { fill-opacity: .35; stroke: var(--accent) }
+.has-checks :is(thead th + th, [data-column]) { text-align: end; font-variant-numeric: tabular-nums }
+.has-checks [data-column] strong { padding-inline: .3em; border: 2px solid; color: var(--wrong) }
+@media screen and (max-width: 44em) {
+  .overview, .overview tbody, .overview tbody :is(tr, td) { display: block }
+  .overview { border-block-start: 2px solid var(--ink) }
+  .overview thead { ${ONLY_FOR_SCREEN_READERS} }
+  .overview tbody tr { padding-block: .45em; border-block-end: 1px solid var(--line) }
+  .overview tbody tr > :is(th, td) { max-inline-size: none; padding: .05em 0; border: 0 }
+  .overview tbody tr > :is(th, [data-column]) { display: flex; flex-wrap: wrap; gap: 0 1em;
+    align-items: baseline; justify-content: space-between }
+  .overview [data-column]::before { content: attr(data-column); content: attr(data-column) / "";
+    font-size: .85em; text-align: start }
+}
+`
+
+export const RESULT_STYLE: string = TEXT + TABLES + NARROW + PICTURES + OVERVIEW
 
 /** The style of an administrator's text. */
 export const PROSE_STYLE = `

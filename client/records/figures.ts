@@ -68,6 +68,15 @@ export function recordFigures(record: ElectionRecord): Figures {
   }
 }
 
+/**
+ * Returns the figures for people to read. An electorate's rankings then name no winner even if its poll has no
+ * rules. Released JSON and declarations have that winner, so they use {@link recordFigures}.
+ */
+export function shownFigures(record: ElectionRecord): Figures {
+  const figures = recordFigures(record)
+  return isElectorate(record) && figures.numbers ? { gap: 'part-of-poll', ...figures } : figures
+}
+
 /** The ledger does not mark a copy that got its roll before its poll was complete, so `corrects` counts, too. */
 function isElectorate(record: ElectionRecord): boolean {
   const { draft, ending } = record

@@ -3,6 +3,8 @@
  * decision into the sentences, tables and pictures that every screen draws, and `decisionJson` into data for
  * programs.
  */
+
+export type { Chart } from './chart.ts'
 export { decide } from './decide.ts'
 export {
   countJson,
@@ -13,6 +15,7 @@ export {
   publishedCount,
 } from './json.ts'
 export { type OpenTie, openTieOf, openTies, withLot } from './lots.ts'
+export { type OverviewCheck, type OverviewPaper, type OverviewRow, overviewRows } from './overview.ts'
 export {
   answerRows,
   candidateNames,

@@ -205,7 +205,7 @@ function certaintyLines(
 }
 
 /** Says so if strikes are unfinished, if the paper count was restated, or if ballots are uncertain. */
-function paperDoubts(decision: Decision, words: VerdictWords): readonly string[] {
+export function paperDoubts(decision: Decision, words: VerdictWords): readonly string[] {
   const { turnout, isPaperUnfinished, isPaperRestated, undecidedStrikes } = decision
   const { verdict: t, format } = words
   const ballots = turnout.ballots.paper

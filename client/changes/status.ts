@@ -1,0 +1,17 @@
+/** Names an election's status for the table of a vote. */
+import { type ElectionRecord, isVoid, statusOf } from '../../core/ledger/index.ts'
+import type { ChangeWords } from './words.ts'
+
+/** Names the status in a few words. */
+export function stateText(record: ElectionRecord, { changes }: Pick<ChangeWords, 'changes'>): string {
+  const { states, stages } = changes
+  const { coming, counting, counted } = stages
+  const tallied = record.ending === undefined ? counted : states.provisional
+  const others = { draft: coming, frozen: coming, sorting: counting, decrypting: counting, tallied }
+  return { ...states, ...stages, ...others, 'on-hold': states.held }[statusOf(record)]
+}
+
+/** Whether voting has begun, and its ballots can count. */
+export function hasTurnout(record: ElectionRecord): boolean {
+  return record.board !== undefined && (!isVoid(record) || record.result !== undefined)
+}

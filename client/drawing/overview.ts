@@ -1,0 +1,74 @@
+/** Draws the table of a whole vote. In a narrow window, the cells of a row stand below each other. */
+import type { Chart, OverviewRow, VerdictTexts } from '../verdict/index.ts'
+import { drawBar } from './pictures.ts'
+import { type Drawing, draw } from './tree.ts'
+
+/** Draws outcomes and votes, or else the figures to compare if any row has such. */
+export function drawOverview(rows: readonly OverviewRow[], { overview: t, columns }: VerdictTexts): Drawing {
+  const labels = [...new Set(rows.flatMap(({ checks = [] }) => checks.map(({ label }) => label)))]
+  const hasChecks = labels.length > 0
+  const heads = [t.subject, ...(hasChecks ? labels : [t.outcome, columns.votes])]
+  const head = heads.map((text) => draw('th', { scope: 'col' }, text))
+  const body = rows.map((row) =>
+    draw('tr', { class: `is-${row.call.tone}` }, subjectCell(row), cells(row, labels, heads.length - 1)),
+  )
+  return draw(
+    'table',
+    { class: hasChecks ? 'overview has-checks' : 'overview' },
+    draw('caption', {}, t.title),
+    draw('thead', {}, draw('tr', {}, head)),
+    draw('tbody', {}, body),
+  )
+}
+
+function subjectCell({ name, href, question, turnout, checks, notes }: OverviewRow): Drawing {
+  const title = name ?? question ?? ''
+  return draw(
+    'th',
+    { scope: 'row' },
+    draw('div', { class: 'title', translate: 'no' }, href ? draw('a', { href }, title) : title),
+    turnout && draw('div', { class: 'minor' }, turnout),
+    name && question && draw('div', { class: 'asked', translate: 'no' }, question),
+    checks && drawNotes(notes),
+  )
+}
+
+function cells(row: OverviewRow, labels: readonly string[], width: number): Drawing {
+  const { call, chart, checks, notes } = row
+  if (checks !== undefined)
+    return labels.map((label) => {
+      const { value = '–', differs = false } = checks.find((one) => one.label === label) ?? {}
+      return draw('td', { 'data-column': label }, differs ? draw('strong', {}, `≠ ${value}`) : value)
+    })
+  const outcome = [
+    draw(
+      'div',
+      { class: 'call' },
+      call.lines.map((line) => [draw('strong', {}, line), ' ']),
+      call.label && draw('span', { class: 'badge' }, call.label),
+    ),
+    drawNotes(notes),
+  ]
+  if (chart === undefined || labels.length > 0) return draw('td', { colspan: `${width}` }, outcome)
+  if (call.lines.length + notes.length === 0) return draw('td', { colspan: `${width}` }, drawChart(chart))
+  return [draw('td', {}, outcome), draw('td', {}, drawChart(chart))]
+}
+
+function drawNotes(notes: readonly string[]): Drawing {
+  return notes.map((note) => draw('div', { class: 'caveat' }, note))
+}
+
+function drawChart({ captions, bars, lines }: Chart): Drawing {
+  const places = lines.map(({ percent }) => percent)
+  const items = bars.map(({ name, value, share = '', length, isWinner }) =>
+    draw(
+      'div',
+      isWinner ? { class: 'is-ahead' } : {},
+      draw('span', { translate: 'no' }, name),
+      length === undefined ? draw('span') : drawBar(length, places),
+      [' ', draw('b', {}, value), ' ', draw('span', { class: 'minor' }, share)],
+    ),
+  )
+  const key = [...captions, ...lines.map(({ label }) => label)].join(' · ')
+  return [draw('div', { class: 'chart' }, items), key && draw('div', { class: 'minor' }, key)]
+}

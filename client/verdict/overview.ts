@@ -1,0 +1,147 @@
+/**
+ * Builds the table of a whole vote, which opens the release, the declaration, the report and the observers'
+ * page. It has a row for each ballot paper, or for each question of a counted paper. Turnouts are never added
+ * up, because the papers share their voters.
+ */
+import { answerNames } from '../rules/index.ts'
+import { type Chart, chartOf } from './chart.ts'
+import { openTieOf } from './lots.ts'
+import type { DecidedQuestion, Decision, Verdict } from './types.ts'
+import { paperDoubts, resultView, turnoutShare } from './view.ts'
+import type { QuestionView } from './view-types.ts'
+import type { VerdictWords } from './words.ts'
+
+/** A ballot paper, a motion, or the sum of a poll. */
+export interface OverviewPaper {
+  /** Missing if the vote has only this paper. Its questions then head the rows. */
+  readonly name?: string | undefined
+  /** The address of the paper's details. */
+  readonly href?: string | undefined
+  /** Missing if no ballot can count, or none can be cast yet. */
+  readonly decision?: Decision | undefined
+  /** Says why the paper has no result. */
+  readonly state?: string | undefined
+  /** The figures that registrars compare before the count. They take the place of `state`. */
+  readonly checks?: readonly OverviewCheck[] | undefined
+  readonly notes?: readonly string[] | undefined
+}
+
+export interface OverviewCheck {
+  readonly label: string
+  readonly value: string
+  /** Whether the figure should equal the one before it, but does not. */
+  readonly differs: boolean
+}
+
+/** The outcome of a question in a few words. */
+export interface OverviewCall {
+  /** Only a `final` outcome may look like a victory. An `open` one names no winner. */
+  readonly tone: 'final' | 'provisional' | 'open'
+  /** For example `Elected` or `Leading (provisional)`. */
+  readonly label?: string | undefined
+  readonly lines: readonly string[]
+}
+
+export interface OverviewRow extends Pick<OverviewPaper, 'name' | 'href' | 'checks'> {
+  readonly question?: string | undefined
+  readonly turnout?: string | undefined
+  readonly call: OverviewCall
+  readonly chart?: Chart | undefined
+  /** Ties and doubts, which a reader of the outcome must know. */
+  readonly notes: readonly string[]
+}
+
+/** Returns a paper's rows. A chart has `maxBars` bars, or as many as its winners, ties and runner-up need. */
+export function overviewRows(
+  { name, href, decision, state, checks, notes = [] }: OverviewPaper,
+  words: VerdictWords,
+  maxBars: number = Infinity,
+): readonly OverviewRow[] {
+  const head = { name: name && words.name(name), href, turnout: decision && turnoutText(decision, words) }
+  if (!decision?.isTallied)
+    return [{ ...head, checks, call: { tone: 'open', lines: state ? [state] : [] }, notes }]
+  const views = resultView(decision, words).questions
+  const doubts = [
+    ...(decision.lacksPaperTotals ? [words.verdict.onlyElectronic] : []),
+    ...paperDoubts(decision, words),
+    ...(decision.isWeightUnderstated ? [words.verdict.weightUnderstated] : []),
+  ]
+  return decision.questions.map((one, i) => {
+    const view = views[i]!
+    // "Mayor" explains a winner's name, but only its question explains a "Yes".
+    const isExplained = name !== undefined && views.length === 1 && winnersOf(one.verdict) !== undefined
+    const own = questionNotes(one, view, words)
+    return {
+      ...(i === 0 && head),
+      question: isExplained || view.question === name ? undefined : words.name(view.question),
+      call: callOf(one, view, decision, words),
+      chart: chartOf(one, view, decision, words, maxBars),
+      notes: [...new Set(i === views.length - 1 ? [...doubts, ...own, ...notes] : own)],
+    }
+  })
+}
+
+function turnoutText(decision: Decision, { verdict: t, format }: VerdictWords): string | undefined {
+  const { eligible, voters } = decision.turnout
+  if (!eligible) return undefined
+  const { share, offRoll } = turnoutShare(decision, format)
+  return t.overview.turnout({
+    share,
+    voted: format.number(voters.sum - offRoll),
+    all: format.number(eligible),
+  })
+}
+
+/** Returns the answers that have won a seat; undefined if the verdict is of another kind. */
+function winnersOf(verdict: Verdict): readonly number[] | undefined {
+  if (verdict.kind === 'count') return verdict.counted.outcome.winners
+  return verdict.kind === 'seats' ? verdict.elected : undefined
+}
+
+function callOf(
+  { question, verdict }: DecidedQuestion,
+  { headline }: QuestionView,
+  { finality }: Decision,
+  { verdict: { overview: t }, format, name }: VerdictWords,
+): OverviewCall {
+  if (verdict.kind === 'withheld' || verdict.kind === 'none') return { tone: 'open', lines: headline }
+  const isProvisional = finality?.status === 'provisional'
+  const tone = isProvisional ? 'provisional' : 'final'
+  const named = (answers: readonly number[]): readonly string[] => [
+    format.names(answers.map((answer) => name(answerNames(question)[answer]!))),
+  ]
+  const [winners, tie] = [winnersOf(verdict), openTieOf(verdict)]
+  if (winners?.length) return { tone, label: isProvisional ? t.leading : t.elected, lines: named(winners) }
+  if (winners && tie) return { tone: 'open', label: t.tie, lines: named(tie.answers) }
+  const isOpen = ['nobody', 'no-quorum'].includes(verdict.status)
+  return { tone: isOpen ? 'open' : tone, label: isProvisional ? t.provisional : undefined, lines: headline }
+}
+
+function questionNotes(
+  { verdict, isUncertain }: DecidedQuestion,
+  { headline }: QuestionView,
+  { verdict: t }: VerdictWords,
+): readonly string[] {
+  const breaker = tieBreakerOf(verdict)
+  return [
+    // The first sentence names the winners. Further ones are about tied or empty seats.
+    ...(winnersOf(verdict)?.length ? headline.slice(1) : []),
+    ...('emptySeats' in verdict && verdict.emptySeats > 0
+      ? [t.emptySeats({ count: verdict.emptySeats })]
+      : []),
+    ...(breaker ? [t.overview[breaker]] : []),
+    ...(isUncertain && verdict.kind !== 'withheld' ? [t.uncertain.accepted] : []),
+  ]
+}
+
+function tieBreakerOf(verdict: Verdict): 'byLot' | 'byRule' | undefined {
+  if (verdict.kind === 'count') {
+    const { lot, outcome } = verdict.counted
+    if (lot?.length) return 'byLot'
+    // If a lot is provided for but not needed, the ties by order change no winner.
+    return outcome.ties.some(({ by }) => lot === undefined || by !== 'order') ? 'byRule' : undefined
+  }
+  const ties = verdict.kind === 'budget' ? verdict.ties : ['tie' in verdict ? verdict.tie : undefined]
+  if (ties.some((tie) => tie?.isByLot)) return 'byLot'
+  return ties.some((tie) => tie?.chosen) ? 'byRule' : undefined
+}

@@ -52,7 +52,12 @@ describe('a poll with rules', () => {
       await run('election', 'result', id, '--save', path('a.csv'))
       for (const name of ['a.html', 'a.csv']) texts.push(readFileSync(path(name), 'utf8'))
       for (const text of texts)
-        assert.deepEqual(text.match(/is carried|has failed|Nothing is decided/g), ['is carried'])
+        assert.deepEqual(
+          text
+            .replace(/<table class="overview".*?<\/table>/s, '')
+            .match(/is carried|has failed|Nothing is decided/g),
+          ['is carried'],
+        )
     })
   })
 

@@ -38,7 +38,7 @@ import { pollPage } from './poll-page.ts'
 import { seriesPage } from './series-page.ts'
 import { loadWords, type Words } from './words.ts'
 
-interface CertifiedContent extends ReportContent {
+export interface CertifiedContent extends ReportContent {
   readonly chain: NonNullable<ReportContent['chain']>
   /** The summary of the audit. Undefined before the election opens. */
   readonly summary?: AuditSummary
@@ -118,19 +118,28 @@ export async function reportPoll(
   return { sum: addFigures(contents.map(({ chain }) => recordFigures(chain.records.read.record))), problem }
 }
 
-/** Audits each member of a series. Returns the text of their report, and the first problem found. */
+/**
+ * Returns the text of a series' report, and the first problem found. Audits each member, unless `audited`
+ * has it by its uuid.
+ */
 export async function seriesReport(
   series: WholeSeries,
   network: Network,
   reporter: Reporter,
   language?: Language,
   calls?: number,
+  audited?: ReadonlyMap<string, CertifiedContent>,
 ): Promise<{ readonly page: string; readonly problem: string | undefined }> {
   const { records } = series
   const contents: CertifiedContent[] = []
   for (const [i, { draft }] of records.entries())
     contents.push(
-      await contentOf(draft.uuid, network, partOf(reporter, i / records.length, (i + 1) / records.length)),
+      audited?.get(draft.uuid) ??
+        (await contentOf(
+          draft.uuid,
+          network,
+          partOf(reporter, i / records.length, (i + 1) / records.length),
+        )),
     )
   const [problem] = contents.flatMap((content, i) =>
     content.problem === undefined ? [] : `${records[i]!.draft.uuid}: ${content.problem}`,

@@ -20,6 +20,8 @@ export interface DeclaredResult {
   readonly name: string
   /** The name of the meeting or of the ballot papers to which the election belongs. */
   readonly series?: string | undefined
+  /** The names of the series' ballot papers whose results the file lacks. */
+  readonly absent?: readonly string[]
   /** The election, or all electorates of the poll. Some of those may be void. */
   readonly parts: readonly (ProvedElection & { readonly electorate?: string })[]
 }

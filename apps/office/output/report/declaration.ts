@@ -185,11 +185,17 @@ function resultsOf(
   const byUuid = new Map(elections.map((one) => [one.record.draft.uuid, one]))
   const find: FindRecord = (uuid) => byUuid.get(uuid)?.record
   if (!byUuid.has(id) && !isSeriesId(id)) return pollResults(id, byUuid, trust)
-  return [...byUuid.values()].flatMap((one) => {
+  const declared = [...byUuid.values()]
+    .map((one) => ({ one, member: membershipOf(originOf(one.record, find)) }))
+    .filter(
+      ({ one, member }) => isDeclared(one.record) && (one.record.draft.uuid === id || member?.id === id),
+    )
+  const series = declared[0]?.member?.series
+  const papers = series?.kind === 'papers' ? series.papers : []
+  const absent = papers.filter((_, number) => !declared.some(({ member }) => member?.number === number))
+  return declared.map(({ one, member }) => {
     const { uuid, name } = one.record.draft
-    const member = membershipOf(originOf(one.record, find))
-    if (!isDeclared(one.record) || (uuid !== id && member?.id !== id)) return []
-    return [{ id: uuid, name, series: member?.series.name, parts: [one] }]
+    return { id: uuid, name, series: member?.series.name, absent, parts: [one] }
   })
 }
 

@@ -6,6 +6,7 @@
 
 import { accentsOf } from '../../../../client/drawing/index.ts'
 import type { Figures } from '../../../../client/index.ts'
+import { decide } from '../../../../client/verdict/index.ts'
 import type { AuditReport } from '../../../../core/election/audit/index.ts'
 import { type Picture, pictureUrl } from '../../../../core/election/files/index.ts'
 import { type ByteSource, isUuid } from '../../../../core/election/index.ts'
@@ -19,6 +20,7 @@ import { courseSection, trusteesSection } from './course.ts'
 import { proseHtml } from './drawing.ts'
 import { evidenceSection } from './evidence.ts'
 import { callsHtml, exceptionsIn, figuresOf, organiserIn, type ReportContent } from './figures.ts'
+import { overviewHtml } from './overview.ts'
 import { resultSections } from './result.ts'
 import { placeAndTime, rulesSection, standingHtml } from './rules.ts'
 import { styleOf } from './style.ts'
@@ -52,7 +54,8 @@ export function reportPage(content: ReportContent, words: Words = ENGLISH): stri
       chain,
       verdict: verdict(content, figures, words),
     },
-    body,
+    // An archive alone cannot show the outcome, because it lacks any paper ballots.
+    [chain && figures.result && overviewHtml([{ decision: decide(figures) }], words), ...body],
     words,
   )
 }

@@ -4,6 +4,7 @@
  */
 
 import { addFigures, custodyOf, type Figures, gapInSum } from '../../../../client/index.ts'
+import { decide } from '../../../../client/verdict/index.ts'
 import { assert, shell } from '../../../../core/base/index.ts'
 import { type Html, html, userText } from '../../html.ts'
 import { changesHtml } from './changes.ts'
@@ -11,6 +12,7 @@ import { outcomeText, problemHtml } from './checks.ts'
 import { custodyHtml, lineHtml } from './custody.ts'
 import { proseHtml } from './drawing.ts'
 import { exceptionsIn, figuresOf, pair, type ReportContent } from './figures.ts'
+import { overviewHtml } from './overview.ts'
 import { reportFile } from './page.ts'
 import { resultSections } from './result.ts'
 import { finalityHtml, standingHtml } from './rules.ts'
@@ -68,6 +70,7 @@ ${description}${partSection(content, own, words)}</section>`
       isVaried
         ? html`<p class="panel"><strong>${naming(t.otherDescriptions, otherDescriptions)}</strong></p>`
         : undefined,
+      sum && overviewHtml([{ decision: decide(sum) }], words),
       sum === undefined
         ? html`<section><h2>${words.results.questions}</h2>${resultSections(first, words).questions}</section>`
         : html`<section><h2>${heading}</h2>${lacking}${figuresHtml(sum, contents, words)}</section>`,
@@ -97,10 +100,12 @@ function standing(counted: number, electorates: number, { texts }: Words): strin
 export function partSection(content: ReportContent, figures: Figures, words: Words): Html {
   const { chain, board, problem } = content
   const hash = board?.facts.hash
+  const isCorrected = chain?.records.read.record.course?.successor !== undefined
+  const isUnused = isCorrected && figures.ballots === 0 && !figures.paper?.struck && !figures.result
   const outcome =
     problem === undefined ? board && outcomeText(board.audit, words) : problemHtml(problem, words)
   return html`<p><strong>${chain && standingHtml(chain.records.read.record, words)}</strong> ${outcome}</p>
-    ${figuresHtml(figures, [content], words)}
+    ${isUnused ? undefined : figuresHtml(figures, [content], words)}
     ${chain && custodyHtml(custodyOf(chain.records.read, chain.records.genesis), words.custody)}
     <table class="pairs hashes"><tbody>${pair(words.texts.rules.identifier, html`<code>${figures.uuid}</code>`)}
     ${hash && pair(words.texts.evidence.record, html`<code>${hash}</code>`)}</tbody></table>

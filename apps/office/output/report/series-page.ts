@@ -8,6 +8,7 @@ import { changesHtml } from './changes.ts'
 import { lineHtml } from './custody.ts'
 import { proseHtml } from './drawing.ts'
 import { callsHtml, figuresOf, type ReportContent } from './figures.ts'
+import { overviewHtml, overviewPaper } from './overview.ts'
 import { reportFile } from './page.ts'
 import { partSection } from './poll-page.ts'
 import { placeAndTime } from './rules.ts'
@@ -32,9 +33,16 @@ export function seriesPage(
   const all = votes.length + missing.length
   const standing = naming(texts.poll.notSound, unsound) ?? t.standing({ counted: all - open.length, all })
   const verdict = html`<strong>${standing}</strong> ${naming(texts.poll.without, open)}`
-  // The roster comes last, so that sections and motions have the same numbers.
-  const ordered = kind === 'meeting' ? [...members.slice(1), ...members.slice(0, 1)] : members
-  const figures = { name, description: '' }
+  // The roster and corrected papers come last, so that sections and papers have the same numbers.
+  const current = members.filter((_, i) => votes.includes(records[i]!))
+  const ordered = [...current, ...members.filter((one) => !current.includes(one))]
+  const papers = [
+    ...current.map((member, i) => overviewPaper(votes[i]!, words, figuresOf(member, words))),
+    ...missing.map((name) => ({ name, state: words.results.series.missing })),
+  ]
+  const descriptions = new Set(current.map((member) => figuresOf(member, words).description))
+  const [shared = ''] = kind === 'papers' && descriptions.size === 1 ? descriptions : []
+  const figures = { name, description: shared }
   const called = callsHtml(calls, words)
   return reportFile(
     {
@@ -47,7 +55,8 @@ export function seriesPage(
       verdict,
     },
     [
-      ...ordered.map((member) => memberSection(member, words)),
+      papers.length === 0 ? undefined : overviewHtml(papers, words),
+      ...ordered.map((member) => memberSection(member, shared, words)),
       called && html`<section><h2>${texts.calls.title}</h2>${called}</section>`,
       html`<section><h2>${texts.evidence.how}</h2>
 <p>${t.story}</p>
@@ -59,10 +68,10 @@ psephos records IDENTIFIER --html report.html --genesis genesis.json --peer ADDR
   )
 }
 
-function memberSection(member: Member, words: Words): Html {
+function memberSection(member: Member, sharedDescription: string, words: Words): Html {
   const { chain } = member
   const figures = figuresOf(member, words)
-  const description = proseHtml(figures.description)
+  const description = figures.description === sharedDescription ? undefined : proseHtml(figures.description)
   const content = isRoster(chain.records.read.record)
     ? changesHtml(chain.records, words)
     : html`${placeAndTime(chain, words)}${partSection(member, figures, words)}`

@@ -67,25 +67,27 @@ export async function auditedResult(
   const questions = report.outcomes.map(({ question }) => question)
   const companion = checkCompanion({ description: report.description ?? '', questions }, file)
   if (!report.ok || report.result === undefined) return { companion, fields: {} }
-  const decision = await decisionOf(report, companion, record)
+  const { decision, shown = decision } = await decisionOf(report, companion, record)
   const results = report.outcomes.map((outcome, i) => {
     const decided = decision.questions[i]!
     return { ...outcomeJson(outcome), ...(decided.kind === 'numbers' && countSummary(decided)) }
   })
   // Only a record has the time of a declaration, so an audit of an archive need not load the time zones.
   const words = record === undefined ? ENGLISH_VERDICTS : (await import('../../english.ts')).ENGLISH_VERDICTS
-  return { companion, fields: { results, ...decisionField(decision) }, text: drawResult(decision, words) }
+  return { companion, fields: { results, ...decisionField(decision) }, text: drawResult(shown, words) }
 }
 
 async function decisionOf(
   report: AuditReport,
   { companion }: CheckedCompanion,
   record?: ElectionRecord,
-): Promise<Decision> {
-  if (record === undefined) return decide(auditFigures(report, companion), 'archive')
-  const { differenceOf, recordFigures } = await import('../../../../client/records/index.ts')
-  if (differenceOf(record, report) === undefined) return decide(recordFigures(record))
-  return decide({ ...auditFigures(report, companion), gap: 'unverified' }, 'archive')
+): Promise<{ readonly decision: Decision; readonly shown?: Decision }> {
+  if (record === undefined) return { decision: decide(auditFigures(report, companion), 'archive') }
+  const { differenceOf, recordFigures, shownFigures } = await import('../../../../client/records/index.ts')
+  if (differenceOf(record, report) !== undefined)
+    return { decision: decide({ ...auditFigures(report, companion), gap: 'unverified' }, 'archive') }
+  const [figures, shown] = [recordFigures(record), shownFigures(record)]
+  return { decision: decide(figures), ...(shown.gap !== figures.gap && { shown: decide(shown) }) }
 }
 
 function outcomeJson({ type, question, votes }: QuestionOutcome): QuestionResult {

@@ -19,6 +19,7 @@ export function drawQuestion(
   lot: readonly string[],
   decision: Decision,
   words: Words,
+  figures?: Html,
 ): { readonly section: Html; readonly reasons: readonly string[] } {
   const { kind } = one.verdict
   const reasons = [...own, ...(headline.length > 0 ? paperDoubts(decision, words) : [])]
@@ -29,7 +30,7 @@ export function drawQuestion(
   const notes = one.kind === 'votes' ? tableNotes(one, decision, words) : [words.page.countInAnnex]
   const section = html`<section><h2>${userText(one.question.question)}</h2>
 <div class="headline">${linesHtml(headline)}</div>${linesHtml([...reasons, ...lot])}
-${one.kind === 'votes' ? tableHtml(one, decision, words) : ''}
+${one.kind === 'votes' ? tableHtml(one, decision, words) : ''}${figures}
 <div class="note">${linesHtml([...notes, ...ruleLines(one.question, one.rule, words)])}</div></section>
 `
   return { section, reasons }

@@ -14,7 +14,7 @@ import {
   type Trust,
 } from '../../../../../client/index.ts'
 import { answerNames } from '../../../../../client/rules/index.ts'
-import { decide } from '../../../../../client/verdict/index.ts'
+import { type DecidedQuestion, type Decision, decide } from '../../../../../client/verdict/index.ts'
 import { toBase64, toHex } from '../../../../../core/base/index.ts'
 import { sha256 } from '../../../../../core/crypto/index.ts'
 import {
@@ -31,23 +31,35 @@ import { type Html, html, isolated, lineHtml, linesHtml, listed, userText } from
 import { STYLE } from './style.ts'
 import { hasLanguage, type Words, wordsIn } from './words.ts'
 
-export const LAYOUT_1: Layout = layoutWith(questionSentences)
-
-/** Returns a layout with these sheets, in which `sentencesOf` writes the verdict on each question. */
-export function layoutWith(sentencesOf: typeof questionSentences): Layout {
-  return {
-    hasLanguage,
-    draw: (results, network, language, timeZone) => {
-      const words = wordsIn(language as Language, timeZone)
-      const sheets = results.map((result) => sheetHtml(result, network, sentencesOf, words))
-      return pagesHtml(results, sheets, words).text
-    },
-  }
+export const LAYOUT_1: Layout = {
+  hasLanguage,
+  draw: (results, network, language, timeZone) => {
+    const words = wordsIn(language as Language, timeZone)
+    const sheets = results.map((result) =>
+      sheetHtml(result, network, { sentencesOf: questionSentences }, words),
+    )
+    return pagesHtml(results, sheets, STYLE, words).text
+  },
 }
 
-function pagesHtml(results: readonly DeclaredResult[], sheets: readonly Html[], words: Words): Html {
+/** The parts of a sheet in which later layouts differ. */
+interface SheetParts {
+  readonly sentencesOf: typeof questionSentences
+  /** Draws the figures that follow a question's table of votes, or take its place. */
+  readonly figuresOf?: (one: DecidedQuestion, words: Words) => Html | undefined
+  readonly signatures?: Html
+  /** The result's decision, if the caller has already counted it. */
+  readonly decision?: Decision
+}
+
+export function pagesHtml(
+  results: readonly DeclaredResult[],
+  sheets: readonly Html[],
+  style: string,
+  words: Words,
+): Html {
   const { name, series = name } = results[0]!
-  const hash = toBase64(sha256(STYLE))
+  const hash = toBase64(sha256(style))
   const policy = `default-src 'none'; style-src 'sha256-${hash}='; base-uri 'none'; form-action 'none'`
   return html`<!DOCTYPE html>
 <html lang="${words.language}" dir="${words.language === 'ar' ? 'rtl' : 'ltr'}">
@@ -57,7 +69,7 @@ function pagesHtml(results: readonly DeclaredResult[], sheets: readonly Html[], 
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="referrer" content="no-referrer">
 <title>${words.page.kind}: ${results.length > 1 ? series : name}</title>
-<style>${{ text: STYLE }}</style>
+<style>${{ text: style }}</style>
 </head>
 <body>
 <main>
@@ -67,18 +79,24 @@ ${sheets}</main>
 `
 }
 
-function sheetHtml(
+export function sheetHtml(
   result: DeclaredResult,
   { trust, genesis }: Network,
-  sentencesOf: typeof questionSentences,
+  { sentencesOf, figuresOf, signatures, decision = decide(declaredFigures(result)) }: SheetParts,
   words: Words,
 ): Html {
   const { page: t, time } = words
   const figures = declaredFigures(result)
-  const decision = decide(figures)
   const scaled = { ...words, weightScale: decision.rules?.weightScale }
   const questions = decision.questions.map((one, i) =>
-    drawQuestion(one, sentencesOf(one, decision, scaled), lotLine(figures, i, words), decision, scaled),
+    drawQuestion(
+      one,
+      sentencesOf(one, decision, scaled),
+      lotLine(figures, i, words),
+      decision,
+      scaled,
+      figuresOf?.(one, scaled),
+    ),
   )
   const records = result.parts.flatMap(({ record }) => (record.ending?.declaration ? [record] : []))
   const above = [figures.organiser?.name, result.series].filter((name) => name !== undefined)
@@ -97,7 +115,7 @@ ${questions.map(({ section }) => section)}
 <section><h2>${words.reconciliation.heading}</h2>
 ${linesHtml(turnout)}${reconciliationHtml(result, words)}</section>
 <section class="declared">${linesHtml(finalityLines(decision, words))}
-<p>${t.signers} <strong>${listed(signersOf(records, genesis))}</strong></p></section>
+<p>${t.signers} <strong>${listed(signersOf(records, genesis))}</strong></p>${signatures}</section>
 <footer>${evidenceHtml(result, trust, words)}</footer>
 </article>
 `

@@ -1,57 +1,60 @@
 /**
- * Draws layout 2 of a declaration. It is layout 1 with sentences about uncertain ballots, and about lots in
- * rankings and grades. What this folder draws must never change, either.
+ * Draws layout 2 of a declaration. To the sheets of layout 1 it adds uncertain ballots, the figures and lots of
+ * rankings and grades, and lines to sign on. Several results get a first sheet with the table of the vote.
+ *
+ * What this folder draws must never change, either. So it does not use the table that other screens share.
  */
-import { type Counted, isByLot } from '../../../../../client/counting/index.ts'
-import type { DecidedQuestion, Decision } from '../../../../../client/verdict/index.ts'
-import type { Layout } from '../declaration-layout.ts'
-import { questionSentences, sourceLines } from '../layout-1/decision.ts'
-import { layoutWith } from '../layout-1/page.ts'
-import { countSentences, type Sentences } from '../layout-1/sentences.ts'
-import type { Words } from '../layout-1/words.ts'
-import { MESSAGES } from './messages.ts'
+import { decide } from '../../../../../client/verdict/index.ts'
+import { toHex } from '../../../../../core/base/index.ts'
+import { registrarsOf } from '../../../../../core/ledger/index.ts'
+import { type DeclaredResult, declaredFigures, type Layout, type Network } from '../declaration-layout.ts'
+import type { Language } from '../layout-1/format.ts'
+import { type Html, html, userText } from '../layout-1/markup.ts'
+import { pagesHtml, sheetHtml } from '../layout-1/page.ts'
+import { STYLE } from '../layout-1/style.ts'
+import { hasLanguage, type Words, wordsIn } from '../layout-1/words.ts'
+import { coverHtml } from './cover.ts'
+import { figuresOf } from './figures.ts'
+import { LABELS } from './labels.ts'
+import { sentencesOf } from './sentences.ts'
 
-export const LAYOUT_2: Layout = layoutWith((one, decision, words) => {
-  const { headline, reasons } = verdictSentences(one, decision, words)
-  return { headline, reasons: [...reasons, ...uncertainLines(one, decision, words)] }
-})
+const MORE_STYLE = `.count caption { position: static; width: auto; height: auto; clip-path: none; text-align: start }
+.count tbody th { width: 40% }
+.signatures { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 12em), 1fr)); gap: 0 2em;
+  break-inside: avoid }
+.signatures p { margin-top: 11mm; padding-top: .2em; border-top: .75pt solid; font-size: 8pt }
+.cover { padding: 2rem 0; border-bottom: 1pt dashed; break-after: page }
+.cover table { margin: 1.5em 0; table-layout: fixed }
+.cover tr { border-bottom: .5pt solid #999 }
+.cover thead tr { border-bottom: 1.5pt solid }
+.cover th, .cover td { padding: .5em 0; padding-inline-end: 1.2em }
+.cover td p, .cover dl { display: block; margin: 0 0 .2em }
+.cover dl div { border: 0 }
+@media print { .cover { padding: 0; border: 0 } }
+`
 
-function verdictSentences(one: DecidedQuestion, decision: Decision, words: Words): Sentences {
-  const { verdict } = one
-  if (verdict.kind === 'withheld' && verdict.gap === 'uncertain')
-    return { headline: [MESSAGES[words.language].withheld], reasons: [] }
-  if (verdict.kind !== 'count' || verdict.counted.lot === undefined)
-    return questionSentences(one, decision, words)
-  const { headline, reasons } = lotSentences(verdict.counted, words)
-  return { headline, reasons: [...reasons, ...sourceLines(decision, words)] }
+export const LAYOUT_2: Layout = {
+  hasLanguage,
+  draw: (results, network, language, timeZone) => {
+    const words = wordsIn(language as Language, timeZone)
+    const decided = results.map((result) => ({ ...result, decision: decide(declaredFigures(result)) }))
+    const sheets = decided.map(({ decision, ...result }) => {
+      const signatures = signaturesHtml([result], network, words)
+      return sheetHtml(result, network, { sentencesOf, figuresOf, signatures, decision }, words)
+    })
+    if (results.length > 1)
+      sheets.unshift(coverHtml(decided, network, signaturesHtml(results, network, words), words))
+    return pagesHtml(results, sheets, STYLE + MORE_STYLE, words).text
+  },
 }
 
-function lotSentences(counted: Counted, words: Words): Sentences {
-  const t = MESSAGES[words.language]
-  const { answers, outcome, lot, openTie } = counted
-  const names = (some: readonly number[]): string =>
-    words.format.all(some.map((one) => words.name(answers[one]!)))
-  const usual = countSentences(counted, { ...words, counting: { ...words.counting, givenOrder: t.lot } })
-  const won = outcome.winners.length === 0 ? [] : usual.headline.slice(0, 1)
-  return {
-    headline: openTie === undefined ? usual.headline : [...won, t.openTie(names(openTie.answers))],
-    reasons: outcome.ties.map((tie, i) =>
-      tie.by === 'order' && !isByLot(tie, lot) ? t.idleTie(names(tie.answers)) : usual.reasons[i]!,
-    ),
-  }
-}
-
-function uncertainLines(
-  { verdict, isUncertain }: DecidedQuestion,
-  { uncertain }: Decision,
-  { language, format }: Words,
-): readonly string[] {
-  if (uncertain === undefined) return []
-  const t = MESSAGES[language]
-  const lines = (['surplus', 'missing', 'sealed'] as const)
-    .filter((kind) => uncertain[kind] > 0)
-    .map((kind) => t[kind](format.number(uncertain[kind])))
-  if (uncertain.hasOtherWeight) lines.push(t.weight)
-  if (verdict.kind === 'withheld' || (verdict.kind === 'none' && !isUncertain)) return lines
-  return [...lines, isUncertain ? t.accepted : t.harmless]
+/** Draws a line for the place and date, and a named line for each registrar. */
+function signaturesHtml(results: readonly DeclaredResult[], { genesis }: Network, words: Words): Html {
+  const t = LABELS[words.language]
+  const keys = results.flatMap(({ parts }) => parts.flatMap(({ record }) => registrarsOf(record)))
+  const names = new Map(keys.map((key) => [toHex(key), genesis.nameOf('registrar', key)]))
+  const lines = [...names].map(
+    ([key, name]) => html`<p>${userText(name ?? key.slice(0, 16))} (${t.signature})</p>`,
+  )
+  return html`<div class="signatures"><p>${t.placeAndDate}</p>${lines}</div>`
 }

@@ -1,0 +1,71 @@
+/** Draws the first sheet of a declaration with several results: the table of the vote, in layout 2. */
+import { answerRows, type DecidedQuestion, type Decision } from '../../../../../client/verdict/index.ts'
+import { companionOf } from '../../../../../core/ledger/index.ts'
+import type { DeclaredResult, Network } from '../declaration-layout.ts'
+import { turnoutLines } from '../layout-1/decision.ts'
+import { type Html, html, lineHtml, linesHtml, userText } from '../layout-1/markup.ts'
+import { type Words, weightText } from '../layout-1/words.ts'
+import { countTable } from './figures.ts'
+import { LABELS } from './labels.ts'
+import { sentencesOf } from './sentences.ts'
+
+type Decided = DeclaredResult & { readonly decision: Decision }
+
+export function coverHtml(
+  results: readonly Decided[],
+  { trust }: Network,
+  signatures: Html,
+  words: Words,
+): Html {
+  const t = LABELS[words.language]
+  const { name, series = name, parts, absent = [] } = results[0]!
+  const organiser = companionOf(parts[0]!.record).appearance?.organiser
+  const heads = [t.subject, t.outcome, words.verdict.columns.votes].map(
+    (one) => html`<th scope="col">${one}</th>`,
+  )
+  const rows = [
+    results.map((one) => rowsHtml(one, { ...words, weightScale: one.decision.rules?.weightScale })),
+    absent.map((one) => html`<tr><th scope="row">${userText(one)}</th><td colspan="2">${t.absent}</td></tr>`),
+  ]
+  const practice = trust.genesis.practice && html`<p><strong>${words.page.practice}</strong></p>`
+  return html`<section class="cover">
+<p class="kind">${words.page.kind}</p>${organiser && html`<p>${userText(organiser.name)}</p>`}
+<h1>${userText(series)}</h1>${practice}
+<table><caption>${t.title}</caption><thead><tr>${heads}</tr></thead><tbody>${rows}</tbody></table>
+${signatures}</section>
+`
+}
+
+function rowsHtml({ name, decision }: Decided, words: Words): readonly Html[] {
+  const turnout = linesHtml(turnoutLines(decision, words).slice(0, 1))
+  return decision.questions.map((one) => {
+    const { headline, reasons } = sentencesOf(one, decision, words)
+    return html`<tr><th scope="row"><strong>${userText(name)}</strong><p>${userText(one.question.question)}</p>
+<div class="note">${turnout}</div></th>
+<td><div class="headline">${linesHtml(headline)}</div><div class="note">${linesHtml(reasons)}</div></td>
+<td>${votesHtml(one, words)}</td></tr>
+`
+  })
+}
+
+/** Lists each answer's votes, points or middle grade. Of a count in rounds, it has the first and the last. */
+function votesHtml(one: DecidedQuestion, words: Words): Html | undefined {
+  const item = (name: string, value: string): Html =>
+    html`<div><dt>${lineHtml(name)}</dt><dd>${lineHtml(value)}</dd></div>`
+  if (one.kind === 'votes') {
+    const items = [...answerRows(one).entries()]
+      .sort(([, row], [, other]) => Number(other.sum - row.sum))
+      .map(([answer, row]) => {
+        const name = words.name('name' in row ? row.name : '')
+        const isOut = one.withdrawn.some((left) => left.answer === answer && left.candidate === undefined)
+        return item(isOut ? `${name} (${words.verdict.marks.withdrawn})` : name, weightText(row.sum, words))
+      })
+    return html`<dl>${items}</dl>`
+  }
+  if (one.verdict.kind !== 'count' || one.verdict.counted.outcome.kind === 'pairs') return undefined
+  const { columns, rows } = countTable(one.verdict.counted, words)
+  const hasRounds = one.verdict.counted.outcome.kind === 'rounds'
+  const ends = (all: readonly string[]): string =>
+    all.filter((_, i) => i === all.length - 1 || (hasRounds && i === 0)).join(' / ')
+  return html`<dl>${rows.map(({ name, cells }) => item(name, ends(cells)))}</dl><p class="note">${ends(columns)}</p>`
+}

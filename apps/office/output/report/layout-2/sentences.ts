@@ -1,0 +1,52 @@
+/** Adds sentences about uncertain ballots, and about lots in rankings and grades, to those of layout 1. */
+import { type Counted, isByLot } from '../../../../../client/counting/index.ts'
+import type { DecidedQuestion, Decision } from '../../../../../client/verdict/index.ts'
+import { questionSentences, sourceLines } from '../layout-1/decision.ts'
+import { countSentences, type Sentences } from '../layout-1/sentences.ts'
+import type { Words } from '../layout-1/words.ts'
+import { MESSAGES } from './messages.ts'
+
+export function sentencesOf(one: DecidedQuestion, decision: Decision, words: Words): Sentences {
+  const { headline, reasons } = verdictSentences(one, decision, words)
+  return { headline, reasons: [...reasons, ...uncertainLines(one, decision, words)] }
+}
+
+function verdictSentences(one: DecidedQuestion, decision: Decision, words: Words): Sentences {
+  const { verdict } = one
+  if (verdict.kind === 'withheld' && verdict.gap === 'uncertain')
+    return { headline: [MESSAGES[words.language].withheld], reasons: [] }
+  if (verdict.kind !== 'count' || verdict.counted.lot === undefined)
+    return questionSentences(one, decision, words)
+  const { headline, reasons } = lotSentences(verdict.counted, words)
+  return { headline, reasons: [...reasons, ...sourceLines(decision, words)] }
+}
+
+function lotSentences(counted: Counted, words: Words): Sentences {
+  const t = MESSAGES[words.language]
+  const { answers, outcome, lot, openTie } = counted
+  const names = (some: readonly number[]): string =>
+    words.format.all(some.map((one) => words.name(answers[one]!)))
+  const usual = countSentences(counted, { ...words, counting: { ...words.counting, givenOrder: t.lot } })
+  const won = outcome.winners.length === 0 ? [] : usual.headline.slice(0, 1)
+  return {
+    headline: openTie === undefined ? usual.headline : [...won, t.openTie(names(openTie.answers))],
+    reasons: outcome.ties.map((tie, i) =>
+      tie.by === 'order' && !isByLot(tie, lot) ? t.idleTie(names(tie.answers)) : usual.reasons[i]!,
+    ),
+  }
+}
+
+function uncertainLines(
+  { verdict, isUncertain }: DecidedQuestion,
+  { uncertain }: Decision,
+  { language, format }: Words,
+): readonly string[] {
+  if (uncertain === undefined) return []
+  const t = MESSAGES[language]
+  const lines = (['surplus', 'missing', 'sealed'] as const)
+    .filter((kind) => uncertain[kind] > 0)
+    .map((kind) => t[kind](format.number(uncertain[kind])))
+  if (uncertain.hasOtherWeight) lines.push(t.weight)
+  if (verdict.kind === 'withheld' || (verdict.kind === 'none' && !isUncertain)) return lines
+  return [...lines, isUncertain ? t.accepted : t.harmless]
+}

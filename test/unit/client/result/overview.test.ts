@@ -1,0 +1,59 @@
+/** The rows of the table of a vote. */
+import assert from 'node:assert/strict'
+import { wordsIn } from '../../../../apps/office/output/report/layout-1/words.ts'
+import { figuresOf } from '../../../../apps/office/output/report/layout-2/figures.ts'
+import type { Figures } from '../../../../client/index.ts'
+import { decide, ENGLISH_VERDICTS, type OverviewRow, overviewRows } from '../../../../client/verdict/index.ts'
+import { aRunoff, SAMPLES } from '../../../support/client/sample-results.ts'
+
+const rowOf = (figures: Figures, maxBars?: number): OverviewRow =>
+  overviewRows({ decision: decide(figures) }, ENGLISH_VERDICTS, maxBars)[0]!
+const barsOf = ({ chart }: OverviewRow): string =>
+  chart!.bars.map(({ name, value }) => `${name} ${value}`).join()
+
+const RANKED = aRunoff(
+  ['Ada', 'Ben', 'Cy'],
+  [
+    { numbers: [1, 2, 3], count: 4 },
+    { numbers: [3, 1, 2], count: 3 },
+    { numbers: [3, 2, 1], count: 2 },
+  ],
+)
+
+describe('the table of a vote', () => {
+  it('marks no winner while a verdict is withheld, and none as final while it is provisional', () => {
+    for (const sample of Object.values(SAMPLES)) {
+      const { call, chart } = rowOf({ ...sample, gap: 'paper' })
+      assert.deepEqual(call, { tone: 'open', lines: [ENGLISH_VERDICTS.verdict.gaps.paper] })
+      assert.ok(!chart?.bars.some(({ isWinner }) => isWinner))
+      const provisional = rowOf({ ...sample, finality: { status: 'provisional' } }).call
+      assert.notEqual(provisional.tone, 'final')
+      assert.match(provisional.label!, /provisional/i)
+    }
+  })
+
+  it('keeps all winners and tied answers in a short chart, and names their tie', () => {
+    const row = rowOf(SAMPLES.tie, 2)
+    assert.match(barsOf(row), /Ada 250,Ben 190,Cy 120,.* 120/)
+    assert.match(row.notes.join(), /are tied for 1 seat/)
+  })
+
+  for (const [extra, caption, bars, printed] of [
+    [{ type: 'PreferentialVoting', method: 'InstantRunoff' }, /round 2 of 2/, 'Ben 5,Ada 4', 'Cy 2 –'],
+    [{ type: 'PreferentialVoting', method: 'Schulze' }, /head to head/, 'Ben 7,Cy 2', 'Ada 4 4 –'],
+    [{ type: 'PreferentialVoting', method: 'Borda' }, /Points/, 'Ben 12,Ada 8,Cy 7', 'Cy 7'],
+    [
+      { type: 'ScoreVoting', method: 'MajorityJudgment', grades: ['A', 'B', 'C'] },
+      /grade/,
+      'Ben B,Cy B,Ada C',
+      'Ada 4 0 5 C',
+    ],
+  ] as const)
+    it(`shows the figures that decide, and a declaration those of every answer: ${extra.method}`, () => {
+      const figures = { ...RANKED, questions: [{ ...RANKED.questions[0]!, extra: JSON.stringify(extra) }] }
+      assert.equal(barsOf(rowOf(figures)), bars)
+      assert.match(rowOf(figures).chart!.captions.join(), caption)
+      const { text } = figuresOf(decide(figures).questions[0]!, wordsIn('en', 'UTC'))!
+      assert.match(text.replace(/(<[^>]+>|\s)+/g, ' '), new RegExp(printed))
+    })
+})

@@ -4,7 +4,6 @@
  */
 import { join } from 'node:path'
 import { optionWords, shell } from '../../core/base/index.ts'
-import { type ElectionRecord, statusOf } from '../../core/ledger/index.ts'
 import type { NetworkOptions } from '../office/network.ts'
 
 /** The options that advice repeats. */
@@ -40,19 +39,6 @@ export function givenIn({ home, genesis, checkpoint, peer, key, passphraseFile }
 /** Completes the commands in a text of the office, which knows no options and ends them with `--home DIR`. */
 export function completed(text: string, { network }: Given): string {
   return text.replace(/--home DIR$(?<=psephos .*)/gm, () => shell`${network}`)
-}
-
-/** Says how to declare the results of these elections, if one is provisional. */
-export function declareAdvice(
-  id: string,
-  records: readonly ElectionRecord[],
-  { network }: Given,
-): readonly string[] {
-  if (!records.some((record) => record.ending !== undefined && statusOf(record) === 'tallied')) return []
-  return [
-    'To make the result final, the registrars declare it:',
-    shell`  psephos election declare ${id} --key REGISTRAR.key ${network}`,
-  ]
 }
 
 /** Returns the command with which the maker of a roll publishes it. */

@@ -50,10 +50,10 @@ import { custodyText } from '../../office/plans/drafts/custody.ts'
 import { pollOf, pollsAmong } from '../../office/reading/chain/polls.ts'
 import { statusText } from '../../office/reading/chain/standing.ts'
 import { oneLine, table, toIntegers } from '../../office/text.ts'
-import { declareAdvice } from '../advice.ts'
 import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { runPapersResult, runShowPapers } from '../series/election.ts'
+import { declareAdvice } from './declare-advice.ts'
 
 export async function runList(options: NetworkOptions, context: Context): Promise<void> {
   const { elections, administrators, height, omitted, exchanges } = await withNetwork(
@@ -148,7 +148,7 @@ export async function runResult(id: string, options: ResultOptions, context: Con
       const records = poll.electorates.map(({ read }) => read.record)
       context.say(
         pollResultText(poll, genesis),
-        ...(records.every(hasEnded) ? declareAdvice(id, records, context.given) : []),
+        ...(records.every(hasEnded) ? declareAdvice(id, [decide(sum)], context.given) : []),
         ...(saved === undefined ? [] : ['', saved]),
       )
       return context.end({ ok: true, ...pollResultJson(poll) })
@@ -173,7 +173,7 @@ export async function runResult(id: string, options: ResultOptions, context: Con
       ...changedLines(record, time),
       `Certified at height ${height}. ${proofsText(record)}`,
       shell`To recount the ballots: psephos verify ${id} ${context.given.network}`,
-      ...(exchangeIn(record.draft.questions) ? [] : declareAdvice(id, [record], context.given)),
+      ...(exchangeIn(record.draft.questions) ? [] : declareAdvice(id, [decision], context.given)),
       ...(saved === undefined ? [] : ['', saved]),
     )
     context.end({

@@ -2,7 +2,7 @@
 
 import { courseLines } from '../../../client/changes/index.ts'
 import { custodyOf, recordFigures } from '../../../client/index.ts'
-import { decide } from '../../../client/verdict/index.ts'
+import { type Decision, decide } from '../../../client/verdict/index.ts'
 import { isoTime, shell } from '../../../core/base/index.ts'
 import {
   closingOf,
@@ -29,9 +29,9 @@ import type { PlannedPapers } from '../../office/reading/drafts/papers-file.ts'
 import { codesFolder } from '../../office/register/codes/codes-folder.ts'
 import { audienceOf, audienceText } from '../../office/register/rolls/series/allot.ts'
 import { oneLine, table, toIntegers } from '../../office/text.ts'
-import { declareAdvice } from '../advice.ts'
 import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'
+import { declareAdvice } from '../election/declare-advice.ts'
 import { printerAdvice } from '../roll/return-key.ts'
 
 export async function reportDraftedPapers(
@@ -111,6 +111,7 @@ export async function runPapersResult(
       throw new OfficeError('not-tallied', whyNoResult(awaited))
     context.say(oneLine(series.name))
     const views: object[] = []
+    const decisions: Decision[] = []
     for (const read of papers) {
       const { draft, phase } = read.record
       const paper = { election: draft.uuid, name: draft.name, phase, status: statusOf(read.record) }
@@ -122,16 +123,13 @@ export async function runPapersResult(
       }
       const { record } = await client.result(draft.uuid)
       const decision = decide(recordFigures(record))
+      decisions.push(decision)
       context.say(resultText(decision), `\n${ballotsText(record)}`, paperText(record) ?? '')
       views.push({ ...paper, ...resultFields(decision), voted: record.voted })
     }
     context.say(
       shell`To recount the ballots: psephos verify ${id} ${context.given.network}`,
-      ...declareAdvice(
-        id,
-        papers.map(({ record }) => record),
-        context.given,
-      ),
+      ...declareAdvice(id, decisions, context.given),
     )
     const result = papers.map(({ record }) => (record.result ? toIntegers(record.result) : null))
     context.end({ ok: true, election: id, result, papers: views })

@@ -25,7 +25,10 @@ describe('a motion that a late list of paper voters would carry', () => {
         const { chain, as, run, change } = town
         const uuid = aLateList(chain)
         const declare = ['election', 'declare', uuid]
-        await says(run('election', 'result', uuid), /No decision: some ballots.*struck-off voter: 2/s)
+        await says(
+          run('election', 'result', uuid),
+          /No decision: some ballots.*voter: 2.*--accept-difference/s,
+        )
         await says(run('election', 'result', uuid, '--json'), /"reason":"uncertain".*"surplus":2/)
         const { stderr } = await as(1, ...declare, '--reason', 'A remark')
         assert.match(stderr, /difference-open.*--accept-difference/)

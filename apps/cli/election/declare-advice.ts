@@ -1,0 +1,30 @@
+/** Says what the registrars must do to make provisional results final. */
+import { type Decision, openTies } from '../../../client/verdict/index.ts'
+import { shell } from '../../../core/base/index.ts'
+import type { Given } from '../advice.ts'
+
+/** Returns the next step for these decisions; no line if none of them can be declared with a verdict. */
+export function declareAdvice(
+  id: string,
+  decisions: readonly Decision[],
+  { network }: Given,
+): readonly string[] {
+  const provisional = decisions.filter(({ finality }) => finality?.status === 'provisional')
+  const gaps = provisional
+    .flatMap(({ questions }) => questions)
+    .flatMap(({ verdict }) => (verdict.kind === 'withheld' ? [verdict.gap] : []))
+  if (gaps.includes('paper'))
+    return ['The registrars must agree on the paper totals before they declare the result.']
+  if (gaps.includes('uncertain'))
+    return [
+      'The registrars must correct any wrong paper totals, or else accept the difference in public:',
+      shell`  psephos election declare ${id} --accept-difference --reason TEXT --key REGISTRAR.key ${network}`,
+    ]
+  if (provisional.length === 0 || gaps.length > 0) return []
+  const hasTie = provisional.some((one) => openTies(one).length > 0)
+  return [
+    ...(hasTie ? ['A tie is open, so the declaration needs --lot or --leave-tie.'] : []),
+    'To make the result final, the registrars declare it:',
+    shell`  psephos election declare ${id} --key REGISTRAR.key ${network}`,
+  ]
+}

@@ -28,11 +28,6 @@ export function statusText({ texts, plans }: Words, record: ElectionRecord): str
   return { ...texts.phases, ...states, 'on-hold': states.held, tallied }[statusOf(record)]
 }
 
-/** Whether voting has begun, and its ballots can count. */
-export function hasTurnout(record: ElectionRecord): boolean {
-  return record.board !== undefined && (!isVoid(record) || record.result !== undefined)
-}
-
 /** Describes the state of an election, with the changes that a reader of its result must know. */
 export function standingParts(words: Words, record: ElectionRecord): readonly Child[] {
   const { texts, plans } = words
@@ -67,9 +62,13 @@ function standingLines(words: Words, record: ElectionRecord): readonly string[] 
 }
 
 /** Links to an election's series, and to the election that it corrects. */
-export function originParts({ plans }: Words, record: ElectionRecord): readonly Child[] {
-  const ids = [membershipOf(record)?.id, companionOf(record).corrects].filter((id) => id !== undefined)
-  return originLines(record, plans).map((line, i) => element('p', {}, linkTo(ids[i]!, line)))
+export function originParts({ texts, plans }: Words, record: ElectionRecord): readonly Child[] {
+  const member = membershipOf(record)
+  const { corrects } = companionOf(record)
+  return [
+    member && element('p', {}, linkTo(member.id, originLines(record, plans)[0])),
+    corrects && element('p', {}, linkTo(`${corrects}/details`, texts.corrected)),
+  ]
 }
 
 /**

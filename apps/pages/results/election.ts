@@ -3,6 +3,7 @@
  * turnout, questions, dates, trustees and registrars.
  */
 
+import { hasTurnout } from '../../../client/changes/index.ts'
 import { custodyLines, holderText } from '../../../client/custody/index.ts'
 import { joinSentences } from '../../../client/format/index.ts'
 import {
@@ -12,7 +13,7 @@ import {
   type Figures,
   keyHolder,
   readDescription,
-  recordFigures,
+  shownFigures,
   ticketSteps,
   trusteeViews,
 } from '../../../client/index.ts'
@@ -43,13 +44,13 @@ import {
 } from '../../../core/ledger/index.ts'
 import { rangeValues } from '../../locales/index.ts'
 import { type Child, element, foreign } from '../parts/element.ts'
-import type { Screen } from '../parts/frame.ts'
 import { prose } from '../parts/prose.ts'
-import { changeSections, hasTurnout, originParts, standingParts } from './changes.ts'
+import { changeSections, originParts, standingParts } from './changes.ts'
+import { type NightScreen, nightParts } from './night.ts'
 import { translationsSection } from './translations.ts'
 import { turnoutParts } from './turnout.ts'
 import { drawnLater } from './verdict/place.ts'
-import { bullets, section, table, votingAddress, type Words, ways } from './words.ts'
+import { bullets, fold, section, table, votingAddress, type Words, ways } from './words.ts'
 
 /**
  * An election, and the network's validators, administrators and registrars. The network certifies all this
@@ -60,45 +61,58 @@ export interface ElectionView {
   readonly genesis: CertifiedGenesis
 }
 
-/** Draws the page of an election. */
-export function electionScreen(words: Words, view: ElectionView): Screen {
+/** Draws the page of an election. A result comes first, and folds the rest away. */
+export function electionScreen(words: Words, view: ElectionView): NightScreen {
   const { texts, format } = words
   const { read, genesis } = view
   const { record } = read
   const { draft } = record
-  const figures = recordFigures(record)
+  const figures = shownFigures(record)
   const description = readDescription(draft.description).text
   const exchange = exchangeIn(draft.questions)
-  return {
-    title: draft.name,
-    body: [
-      element('h1', {}, foreign(draft.name)),
-      description !== '' && exchange === undefined && prose(description),
-      ...originParts(words, record),
-      ...standingParts(words, record),
-      exchange && element('p', {}, element('a', { href: `#${exchange.election}` }, texts.toElection)),
-      section(texts.awaited, ...awaitedOf(words, view)),
-      figures.result &&
-        section(
-          texts.result,
-          drawnLater(words, (drawer) => drawer.result(figures)),
-        ),
-      actionsOf(words, record, exchange !== undefined),
-      section(texts.turnout, ...turnoutParts(words, figures, exchange === undefined && hasTurnout(record))),
-      figures.result === undefined && !isRoster(record) && questionsSection(words, figures),
-      exchange === undefined && translationsSection(words, record),
-      datesSection(words, record),
-      ...changeSections(words, record, genesis),
-      section(texts.key, ...keyHolders(words, view)),
-      section(texts.committee, ...committee(words, read, genesis)),
-      element(
-        'p',
-        { class: 'quiet' },
-        texts.certified({ height: format.number(read.height), time: format.timeWithZone(read.time) }),
-      ),
-      ways(words, draft.uuid),
-    ],
+  const { uuid, name: title } = draft
+  const about = [
+    description !== '' && exchange === undefined && prose(description),
+    ...originParts(words, record),
+    ...standingParts(words, record),
+    exchange && element('p', {}, element('a', { href: `#${exchange.election}` }, texts.toElection)),
+    section(texts.awaited, ...awaitedOf(words, view)),
+  ]
+  const result =
+    figures.result &&
+    section(
+      texts.result,
+      drawnLater(words, (drawer) => drawer.result(figures)),
+    )
+  const actions = actionsOf(words, record, exchange !== undefined)
+  const turnout = section(texts.turnout, ...turnoutParts(words, figures, !exchange && hasTurnout(record)))
+  const history = [
+    exchange === undefined && translationsSection(words, record),
+    datesSection(words, record),
+    ...changeSections(words, record, genesis),
+    section(texts.key, ...keyHolders(words, view)),
+    section(texts.committee, ...committee(words, read, genesis)),
+  ]
+  const certified = texts.certified({
+    height: format.number(read.height),
+    time: format.timeWithZone(read.time),
+  })
+  const end = [element('p', { class: 'quiet' }, certified), ways(words, uuid)]
+  const heading = element('h1', {}, foreign(title))
+  if (result === undefined || exchange !== undefined) {
+    const questions = result === undefined && !isRoster(record) && questionsSection(words, figures)
+    return { title, body: [heading, ...about, result, actions, turnout, questions, ...history, ...end] }
   }
+  const body = [
+    heading,
+    ...nightParts(words, [record], [{ figures }]),
+    ...about,
+    fold(`figures-${uuid}`, texts.folds.figures, result, turnout),
+    fold(`history-${uuid}`, texts.folds.history, ...history),
+    actions,
+    ...end,
+  ]
+  return { title, body, hasOverview: true }
 }
 
 /**

@@ -2,12 +2,13 @@
 import { type CertifiedGenesis, custodyOf, type Drafted } from '../../../client/index.ts'
 import { element } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
-import type { Words } from './words.ts'
+import type { NightScreen } from './night.ts'
+import { fold, type Words } from './words.ts'
 
 /** Adds the warning to a screen about these elections, or about the whole network if there are none. */
 export function withLoneWarning(
-  screen: Screen,
-  { custody: { texts, name } }: Words,
+  screen: NightScreen,
+  { custody: { texts, name }, texts: { folds } }: Words,
   offices: CertifiedGenesis,
   elections: readonly Drafted[] = [],
 ): Screen {
@@ -16,5 +17,8 @@ export function withLoneWarning(
   const isOver = lone.endHeight !== undefined
   if (isOver && !elections.some((one) => custodyOf(one, offices).loneValidator)) return screen
   const text = (isOver ? texts.loneValidator : texts.loneNetwork)({ name: name(lone.name) })
-  return { ...screen, above: [...(screen.above ?? []), element('p', { class: 'panel' }, text)] }
+  const warning = screen.hasOverview
+    ? fold('lone', folds.lone, element('p', {}, text))
+    : element('p', { class: 'panel' }, text)
+  return { ...screen, above: [...(screen.above ?? []), warning] }
 }

@@ -1,7 +1,8 @@
 /**
  * The entry point of the observers' pages. The part of the URL after `#` selects the screen:
  * - Nothing: the list of elections.
- * - `ID`: an election, a poll or a series.
+ * - `ID`: an election, a poll or a series. A ballot paper leads to its whole vote.
+ * - `ID/details`: exactly this election, also if it is a ballot paper or has been corrected.
  * - `ID/records`: an election's history.
  * - `ID/recount`: an election's recount.
  * - `ID/hall`: the screen for the hall of a meeting.
@@ -99,9 +100,10 @@ async function show(): Promise<void> {
       const { showHall } = await part(import('./hall/page.ts'))
       return await showHall({ words, frame, network: await network(), id, isShown: () => own === visit })
     }
-    const { observe, observeRecords } = await part(import('./observing.ts'))
+    const { observe, observeRecords, voteIdOf } = await part(import('./observing.ts'))
+    const shown = place === undefined ? await voteIdOf((await network()).client, id) : id
     const read = async (): ReturnType<typeof observe> =>
-      (place === 'records' ? observeRecords : observe)(await network(), id, words)
+      (place === 'records' ? observeRecords : observe)(await network(), shown, words)
     let observed = await read()
     await setOrganiser(own, observed.record)
     const { watch: startWatch } = await network()

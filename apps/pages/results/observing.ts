@@ -35,6 +35,7 @@ import { recordsScreen } from './records.ts'
 import { seriesScreen } from './series.ts'
 import type { Words } from './words.ts'
 
+export { voteIdOf } from './whole-vote.ts'
 export { letterheadIn, openNetwork }
 
 /** The screen for the current URL. */
@@ -104,7 +105,11 @@ export async function observe({ client }: Network, id: string, words: () => Word
   // An abandoned election can still get a corrected copy.
   const isOver = course?.successor !== undefined || isFinal(election.record)
   return {
-    draw: () => electionScreen(words(), { read: election, genesis }),
+    draw: () => {
+      const screen = electionScreen(words(), { read: election, genesis })
+      // Without a result, the section about the key has this warning in sight.
+      return screen.hasOverview ? withLoneWarning(screen, words(), genesis, [election]) : screen
+    },
     record: election.record,
     live: isOver ? undefined : liveOf(id, [election]),
   }

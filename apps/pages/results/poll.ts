@@ -2,7 +2,7 @@
  * Draws the page of a poll with several electorates. The page shows the combined result, and each
  * electorate's phase and turnout.
  */
-import { courseLines, withdrawalLines } from '../../../client/changes/index.ts'
+import { courseLines, hasTurnout, withdrawalLines } from '../../../client/changes/index.ts'
 import { loneRegistrarLines } from '../../../client/custody/index.ts'
 import {
   type CertifiedGenesis,
@@ -14,16 +14,16 @@ import {
 } from '../../../client/index.ts'
 import { eligibleOf, madeChanges, statusOf } from '../../../core/ledger/index.ts'
 import { element, foreign } from '../parts/element.ts'
-import type { Screen } from '../parts/frame.ts'
 import { prose } from '../parts/prose.ts'
-import { hasTurnout, statusText } from './changes.ts'
+import { statusText } from './changes.ts'
 import { questionsSection } from './election.ts'
+import { type NightScreen, nightParts } from './night.ts'
 import { quorumPart, turnoutParts } from './turnout.ts'
 import { drawnLater } from './verdict/place.ts'
-import { linkTo, section, table, type Words, ways } from './words.ts'
+import { fold, linkTo, section, table, type Words, ways } from './words.ts'
 
 /** Draws the page of a poll. */
-export function pollScreen(words: Words, poll: CertifiedPoll, genesis: CertifiedGenesis): Screen {
+export function pollScreen(words: Words, poll: CertifiedPoll, genesis: CertifiedGenesis): NightScreen {
   const { texts, format } = words
   const { name, electorates, isComplete, otherDescriptions, otherQuestions } = poll
   const { record } = electorates[0]!.read
@@ -47,32 +47,34 @@ export function pollScreen(words: Words, poll: CertifiedPoll, genesis: Certified
         : '',
     ]
   })
+  const records = electorates.map(({ read }) => read.record)
+  const unlike = otherDescriptions && texts.otherDescriptions({ names: format.all(otherDescriptions) })
+  const doubts = [
+    ...(isComplete ? [] : [texts.withoutSome({ names: format.all(missing.map((one) => one.name)) })]),
+    ...(unlike ? [unlike] : []),
+  ]
   const custodies = electorates.map(({ name, read }) => ({ name, custody: custodyOf(read, genesis) }))
   return {
     title: name,
+    hasOverview: sum !== undefined,
     body: [
+      ...(sum ? nightParts(words, records, [{ figures: sum, notes: doubts }]) : []),
       first.description !== '' && prose(first.description),
       !otherQuestions && element('p', {}, texts.pollStory({ count: format.number(electorates.length) })),
-      otherDescriptions &&
-        element(
-          'p',
-          { class: 'panel' },
-          element('strong', {}, texts.otherDescriptions({ names: format.all(otherDescriptions) })),
-        ),
+      !sum && unlike && element('p', { class: 'panel' }, element('strong', {}, unlike)),
       ...loneRegistrarLines(custodies, words.custody).map((line) => element('p', {}, line)),
       sum === undefined
         ? element('p', {}, element('strong', {}, noSum))
-        : section(
-            isComplete ? texts.pollResult : texts.partialResult,
-            !isComplete &&
-              element('p', {}, texts.withoutSome({ names: format.all(missing.map((one) => one.name)) })),
-            drawnLater(words, (drawer) => drawer.result(sum)),
+        : fold(
+            `figures-${poll.id}`,
+            texts.folds.figures,
+            section(
+              isComplete ? texts.pollResult : texts.partialResult,
+              drawnLater(words, (drawer) => drawer.result(sum)),
+            ),
+            section(texts.turnout, ...turnoutParts(words, sum, true)),
           ),
-      !otherQuestions &&
-        section(
-          texts.turnout,
-          ...(sum === undefined ? [quorumPart(words, first)] : turnoutParts(words, sum, true)),
-        ),
+      !sum && !otherQuestions && section(texts.turnout, quorumPart(words, first)),
       section(texts.electoratesHeading, table([texts.electorate, texts.phase, texts.turnout], rows)),
       changesSection(words, poll),
       sum === undefined && !otherQuestions && questionsSection(words, first),

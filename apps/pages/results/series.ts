@@ -1,20 +1,71 @@
-/** Draws the page of a series: the state and result of each ballot paper, or of each motion of a meeting. */
-import { type CertifiedSeries, recordFigures, type SeriesMember } from '../../../client/index.ts'
-import { closingOf, isVoid } from '../../../core/ledger/index.ts'
+/** Draws the page of several ballot papers, or of a meeting's motions: their table, and a fold for each. */
+import { hasTurnout, stateText } from '../../../client/changes/index.ts'
+import {
+  type CertifiedSeries,
+  type Figures,
+  recordFigures,
+  type SeriesMember,
+} from '../../../client/index.ts'
+import { closingOf, companionOf, isVoid, takesBallots } from '../../../core/ledger/index.ts'
 import { type Child, element, foreign } from '../parts/element.ts'
-import type { Screen } from '../parts/frame.ts'
 import { setTranslations } from '../parts/original.ts'
-import { hasTurnout, originParts, standingParts } from './changes.ts'
+import { originParts, standingParts } from './changes.ts'
+import { type NightScreen, nightParts } from './night.ts'
+import type { ObservedPaper } from './verdict/drawer.ts'
 import { drawnLater } from './verdict/place.ts'
-import { linkTo, type Words, ways } from './words.ts'
+import { fold, linkTo, section, type Words, ways } from './words.ts'
 
-export function seriesScreen(words: Words, certified: CertifiedSeries): Screen {
-  const { id, series, members } = certified
+type Member = SeriesMember & { readonly figures: Figures }
+
+export function seriesScreen(words: Words, certified: CertifiedSeries): NightScreen {
+  const { id, series } = certified
   // One member's translations must not apply to the texts of another.
   setTranslations({})
-  const parts =
-    series.kind === 'meeting' ? meetingParts(words, certified) : paperParts(words, series.papers, members)
-  return { title: series.name, body: [element('h1', {}, foreign(series.name)), ...parts, ways(words, id)] }
+  const votes = votesIn(certified)
+  const body = [
+    element('h1', {}, foreign(series.name)),
+    ...seriesTable(words, certified, votes),
+    ...(series.kind === 'meeting' ? meetingParts(words, certified) : []),
+    section(words.texts.folds.figures, ...votes.map((member) => memberFold(words, member))),
+    ways(words, id),
+  ]
+  return { title: series.name, body, hasOverview: votes.length > 0 }
+}
+
+/** Returns the members without a meeting's roster. */
+function votesIn({ series, members }: CertifiedSeries): readonly Member[] {
+  const votes = series.kind === 'meeting' ? members.slice(1) : members
+  return votes.map((member) => ({ ...member, figures: recordFigures(member.read.record) }))
+}
+
+/** Draws the table of a series. A ballot paper that is not published has a row, too. */
+export function seriesTable(
+  words: Words,
+  certified: CertifiedSeries,
+  votes: readonly Member[] = votesIn(certified),
+): readonly Child[] {
+  const { series } = certified
+  const paperAt = (name: string, number: number): ObservedPaper => {
+    const member = votes.find((one) => one.number === number)
+    return member ? paperOf(words, member) : { name, state: words.texts.series.missing }
+  }
+  const papers =
+    series.kind === 'papers' ? series.papers.map(paperAt) : votes.map((one) => paperOf(words, one))
+  const records = votes.map(({ read }) => read.record)
+  return papers.length === 0 ? [] : nightParts(words, records, papers)
+}
+
+function paperOf({ texts, plans }: Words, { read: { record }, corrected, figures }: Member): ObservedPaper {
+  const mustVoteAgain = takesBallots(record) && corrected.some((one) => one.record.ballots > 0)
+  return {
+    name: record.draft.name,
+    href: `#${record.draft.uuid}/details`,
+    state: stateText(record, plans),
+    figures: hasTurnout(record) ? figures : undefined,
+    // Registrars approve the translations with the roll.
+    translations: (record.roll && companionOf(record).translations) ?? {},
+    notes: mustVoteAgain ? [texts.corrected] : [],
+  }
 }
 
 function meetingParts(
@@ -27,37 +78,27 @@ function meetingParts(
   return [
     (isOver || motions.length === 0) && element('p', {}, isOver ? hall.over : hall.none),
     element('p', { class: 'actions' }, linkTo(`${id}/hall`, t.hall), linkTo(record.draft.uuid, t.roster)),
-    ...motions.map((motion) => memberSection(words, motion)),
   ]
 }
 
-function paperParts(
-  words: Words,
-  names: readonly string[],
-  members: readonly SeriesMember[],
-): readonly Child[] {
-  const t = words.texts.series
-  const sections = names.map((name, number) => {
-    const member = members.find((one) => one.number === number)
-    if (member !== undefined) return memberSection(words, member)
-    return element('section', {}, element('h2', {}, foreign(name)), element('p', {}, t.missing))
-  })
-  return [element('p', {}, t.story), ...sections]
-}
-
-function memberSection(words: Words, { read: { record }, corrected }: SeriesMember): HTMLElement {
+function memberFold(words: Words, { read: { record }, corrected, figures }: Member): HTMLElement {
+  const { texts, format } = words
   const { uuid, name } = record.draft
-  const figures = recordFigures(record)
   // A motion is meant to close by hand, so only its own page describes that as a change.
   const isDecidedMotion = record.course?.openedAt !== undefined && figures.result && !figures.paper
-  const ended = words.texts.votingEnded({ time: words.format.timeWithZone(closingOf(record)) })
-  return element(
-    'section',
-    {},
-    element('h2', {}, linkTo(uuid, foreign(name))),
+  const ended = texts.votingEnded({ time: format.timeWithZone(closingOf(record)) })
+  return fold(
+    uuid,
+    foreign(name),
     ...(corrected.length > 0 ? originParts(words, record) : []),
     ...(isDecidedMotion ? [element('p', {}, ended)] : standingParts(words, record)),
     figures.result && drawnLater(words, (drawer) => drawer.result(figures)),
     hasTurnout(record) && drawnLater(words, (drawer) => drawer.turnout(figures)),
+    element(
+      'p',
+      { class: 'actions' },
+      figures.result && linkTo(`${uuid}/recount`, texts.recount.here),
+      linkTo(`${uuid}/details`, texts.folds.history),
+    ),
   )
 }

@@ -33,6 +33,19 @@ export function section(heading: string, ...content: readonly Child[]): HTMLElem
   return present.length === 0 ? undefined : element('section', {}, element('h2', {}, heading), ...present)
 }
 
+/** The ids of the folds that the visitor has opened, so that they stay open when the page refreshes. */
+const unfolded = new Set<string>()
+
+/** Draws a folded section. */
+export function fold(id: string, summary: Child, ...content: readonly Child[]): HTMLElement {
+  const ontoggle = ({ target }: Event): void => {
+    if ((target as HTMLDetailsElement).open) unfolded.add(id)
+    else unfolded.delete(id)
+  }
+  const attributes = { class: 'fold', open: unfolded.has(id), ontoggle }
+  return element('details', attributes, element('summary', { id: `fold-${id}` }, summary), ...content)
+}
+
 /** Draws a table of names and values. Rows without a value are left out. */
 export function pairs(rows: readonly (readonly [name: string, value: Child])[]): HTMLElement | undefined {
   const known = rows.filter(([, value]) => value !== undefined && value !== false)

@@ -24,6 +24,7 @@ export async function drawnText(
     const children: unknown[] = []
     return {
       setAttribute: () => {},
+      addEventListener: () => {},
       append: (...parts: unknown[]) => children.push(...parts),
       replaceChildren: (...parts: unknown[]) => children.splice(0, children.length, ...parts),
       toString: () => children.join(separator),

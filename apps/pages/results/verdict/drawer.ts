@@ -1,12 +1,22 @@
 /** Draws rules and results as DOM nodes. */
 import { methodText, tieRules } from '../../../../client/counting/index.ts'
-import { type Drawing, drawQuestion, drawVotes, paragraphs } from '../../../../client/drawing/index.ts'
+import {
+  type Drawing,
+  drawOverview,
+  drawQuestion,
+  drawVotes,
+  paragraphs,
+} from '../../../../client/drawing/index.ts'
+import type { Translations } from '../../../../client/index.ts'
 import { type Figures, rowName, type VotesResult, voteRows } from '../../../../client/result/index.ts'
 import { quorumLines, ruleLines, weightText, wordsFor } from '../../../../client/rules/index.ts'
 import {
   countWordsOf,
+  type Decision,
   decide,
-  type ResultView,
+  finalityLines,
+  type OverviewPaper,
+  overviewRows,
   resultView,
   type VerdictWords,
 } from '../../../../client/verdict/index.ts'
@@ -24,8 +34,20 @@ export interface Column {
   readonly votes: readonly bigint[]
 }
 
+/** A row of the vote's table, before it is counted. */
+export interface ObservedPaper extends Omit<OverviewPaper, 'decision'> {
+  readonly figures?: Figures | undefined
+  /** Those of the current election by default. */
+  readonly translations?: Translations
+}
+
+/** The bars of a question among several ballot papers, and on a paper that has the page to itself. */
+const MAX_BARS = { shared: 2, alone: 8 } as const
+
 /** Draws in one language. */
 export interface Drawer {
+  /** Draws the table of a vote. */
+  overview(papers: readonly ObservedPaper[]): Nodes
   /** Draws each question with its verdict and its figures, and says whether the result is final. */
   result(figures: Figures, source?: 'network' | 'archive'): Nodes
   /** Says how many people voted, and how many the quorum needs. */
@@ -39,19 +61,46 @@ export interface Drawer {
 
 /** Loads the texts of a language, and returns its drawer. */
 export async function loadDrawer({ language, format }: Pick<Words, 'language' | 'format'>): Promise<Drawer> {
-  const words: VerdictWords = { ...(await loadVerdictTexts(language)), format, name: translated }
-  // Counting rankings can take seconds, so the turnout uses the view that was made for the result.
-  const views = new WeakMap<Figures, ResultView>()
+  const words: VerdictWords = {
+    ...(await loadVerdictTexts(language)),
+    format,
+    name: (name) => translated(name),
+  }
+  // Counting rankings can take seconds, so all parts of a screen share one decision.
+  const decisions = new WeakMap<Figures, Decision>()
+  const decided = (figures: Figures, source?: 'network' | 'archive'): Decision => {
+    const known = decisions.get(figures)
+    const decision = known?.mayLackPaper === (source === 'archive') ? known : decide(figures, source)
+    decisions.set(figures, decision)
+    return decision
+  }
   return {
+    overview: (papers) => {
+      const rows = papers.flatMap(({ figures, translations, ...paper }) =>
+        overviewRows(
+          { ...paper, decision: figures && decided(figures) },
+          { ...words, name: (name) => translated(name, translations) },
+          papers.length > 1 ? MAX_BARS.shared : MAX_BARS.alone,
+        ),
+      )
+      const finality = new Set(
+        papers.flatMap(({ figures }) => (figures ? finalityLines(figures, words) : [])),
+      )
+      // If the papers were declared apart, only their own sections can say which line is theirs.
+      const isShared = papers.every(
+        ({ figures }) => finalityLines(figures ?? {}, words).length === finality.size,
+      )
+      const lines = isShared ? [...finality].map((line) => element('p', { class: 'small-print' }, line)) : []
+      return [...nodesOf(drawOverview(rows, words.verdict)), ...lines]
+    },
     result: (figures, source) => {
-      const view = resultView(decide(figures, source), words)
-      views.set(figures, view)
+      const view = resultView(decided(figures, source), words)
       const questions = view.questions.flatMap((one) => headed(one.question, drawQuestion(one)))
       const finality = view.finality.map((line) => element('p', { class: 'finality' }, line))
       return [...questions, ...finality]
     },
     turnout: (figures, source) => {
-      const view = views.get(figures) ?? resultView(decide(figures, source), words)
+      const view = resultView(decided(figures, source), words)
       return nodesOf(paragraphs(view.turnout))
     },
     rule: (question, rules, place = 0) =>
@@ -100,8 +149,8 @@ function drawComparison(
  * Formats a name for display. A name that has a translation appears as "translation (name)". Unicode isolates
  * preserve the writing direction of each part.
  */
-function translated(name: string): string {
-  const translation = translationOf(name)?.text
+function translated(name: string, among?: Translations): string {
+  const translation = translationOf(name, among)?.text
   if (translation !== undefined) return `${isolated(translation)} (${isolated(name)})`
   return /^\d+$/.test(name) ? name : isolated(name)
 }

@@ -1,0 +1,31 @@
+/** Draws the top of a page with results: how far the count has come, and the table of the vote. */
+import { stateText } from '../../../client/changes/index.ts'
+import { closingOf, type ElectionRecord, isVoid, takesBallots } from '../../../core/ledger/index.ts'
+import { type Child, element } from '../parts/element.ts'
+import type { Screen } from '../parts/frame.ts'
+import type { ObservedPaper } from './verdict/drawer.ts'
+import { drawnLater } from './verdict/place.ts'
+import type { Words } from './words.ts'
+
+export interface NightScreen extends Screen {
+  /** Whether the screen begins with the table of a vote, so that a warning above it gets only one line. */
+  readonly hasOverview?: boolean
+}
+
+/** Draws the states of these elections, each state once, and the table of their `papers`. */
+export function nightParts(
+  words: Words,
+  records: readonly ElectionRecord[],
+  papers: readonly ObservedPaper[],
+): readonly Child[] {
+  const { texts, format, plans } = words
+  const live = records.filter((one) => !isVoid(one))
+  const states = new Set((live.length > 0 ? live : records).map((one) => stateText(one, plans)))
+  const closings = new Set(records.filter(takesBallots).map(closingOf))
+  const [closing] = closings.size === 1 ? closings : []
+  return [
+    element('p', { class: 'strap' }, [...states].join(' · ')),
+    closing !== undefined && element('p', {}, texts.votingUntil({ time: format.timeWithZone(closing) })),
+    drawnLater(words, (drawer) => drawer.overview(papers)),
+  ]
+}

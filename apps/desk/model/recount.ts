@@ -6,17 +6,19 @@ import { seriesIdIn, statusOf } from '../../../core/ledger/index.ts'
 import type { Texts } from '../../locales/compiled/desk.ts'
 import { makePrivateDirectory, replaceFile } from '../../office/files.ts'
 import type { Connection } from '../../office/network.ts'
-import { keepRecord, seriesReport } from '../../office/output/report/certified.ts'
+import { type CertifiedContent, keepRecord, seriesReport } from '../../office/output/report/certified.ts'
 import { declarationPage } from '../../office/output/report/declaration.ts'
 import { auditFailure } from '../../office/reading/archives/verify.ts'
 import { wholeSeries } from '../../office/reading/chain/series.ts'
-import type { Reporter } from '../../office/reporter.ts'
+import { partOf, type Reporter } from '../../office/reporter.ts'
 import { afterwardsFile, isCurrent, stateOf } from '../store/afterwards.ts'
-import type { ElectionFolder } from '../store/election.ts'
+import { ElectionFolder } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
+import type { DeskFolder } from '../store/folder.ts'
 import { recordFiles } from './kept.ts'
 
 interface Recount {
+  readonly desk: DeskFolder
   readonly folder: ElectionFolder
   readonly language: Texts['tag']
   /** The number of calls about check numbers. */
@@ -29,7 +31,7 @@ export async function recountElection(
   { folder, language, calls, poll }: Recount,
   connection: Connection,
   reporter: Reporter,
-): Promise<void> {
+): Promise<CertifiedContent> {
   // The election's folder does not exist yet if this desk was not involved in the election.
   await makePrivateDirectory(folder.path)
   const kept = await keepRecord(folder.uuid, recordFiles(folder), connection, reporter, language, calls)
@@ -45,21 +47,44 @@ export async function recountElection(
     // After corrected paper totals or further calls, the files in the town's archive are out of date.
     archivedAt: isCurrent(after, record) ? after.archivedAt : undefined,
   }))
+  return kept
 }
 
-/** Writes one report of all ballot papers or motions. Then throws if the recount has found a fault. */
+/** Recounts all ballot papers or motions, and writes their one report. Then throws if it has found a fault. */
 export async function recountSeries(
-  { folder, language, calls }: Recount,
+  { desk, folder, language, calls }: Recount,
   connection: Connection,
   reporter: Reporter,
 ): Promise<void> {
   const series = await wholeSeries(connection.client, seriesIdIn(folder.uuid) ?? folder.uuid)
   if (series === undefined) return
-  const { page, problem } = await seriesReport(series, connection, reporter, language, calls)
+  const counted = series.records.filter(({ result }) => result !== undefined)
+  const step = (i: number): Reporter =>
+    partOf(reporter, i / (counted.length + 1), (i + 1) / (counted.length + 1))
+  const audited = new Map<string, CertifiedContent>()
+  for (const [i, { draft }] of counted.entries()) {
+    const own = new ElectionFolder(desk, draft.uuid)
+    const recount = { desk, folder: own, language, calls: undefined }
+    audited.set(draft.uuid, await recountElection(recount, connection, step(i)))
+  }
+  const { page, problem } = await seriesReport(
+    series,
+    connection,
+    step(counted.length),
+    language,
+    calls,
+    audited,
+  )
   await makePrivateDirectory(folder.path)
   await replaceFile(fileIn(folder.path, 'series-report.html'), page)
-  if (calls !== undefined)
-    await afterwardsFile(folder).change((after) => ({ ...after, callsInJointReport: calls }))
+  const statesInJointReport = Object.fromEntries(
+    [...audited].map(([uuid, { chain }]) => [uuid, stateOf(chain.records.read.record)]),
+  )
+  await afterwardsFile(folder).change((after) => ({
+    ...after,
+    callsInJointReport: calls,
+    statesInJointReport,
+  }))
   if (problem !== undefined) throw auditFailure(problem)
 }
 

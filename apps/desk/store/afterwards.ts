@@ -1,7 +1,7 @@
 /** Uses `afterwards.json` to record which steps the clerk has completed after the election. */
 
 import * as z from 'zod'
-import { type Figures, recordFigures } from '../../../client/index.ts'
+import { type Figures, shownFigures } from '../../../client/index.ts'
 import { isoTime, toHex } from '../../../core/base/index.ts'
 import { sha256 } from '../../../core/crypto/index.ts'
 import { agreedTotals, closingOf, type ElectionRecord, statusOf } from '../../../core/ledger/index.ts'
@@ -33,6 +33,8 @@ const AFTERWARDS = z.looseObject({
   calls: z.int().nonnegative().optional(),
   /** The number of calls that the joint report of several ballot papers states. */
   callsInJointReport: z.int().optional(),
+  /** The state of each counted paper in that report, by its uuid. */
+  statesInJointReport: z.record(z.string(), z.string()).optional(),
   /** The time of the latest declaration that the clerk has printed. */
   printedDeclaration: z.int().optional(),
   /** The day until which the election can be contested. */
@@ -83,7 +85,7 @@ export async function isRecounted(
 /** Returns an election's figures. They give no verdict if the desk's last recount has found a fault. */
 export async function checkedFigures(folder: ElectionFolder, record: ElectionRecord): Promise<Figures> {
   const after = await afterwardsFile(folder).read()
-  return { ...recordFigures(record), ...(after.record?.problem !== undefined && { gap: 'unverified' }) }
+  return { ...shownFigures(record), ...(after.record?.problem !== undefined && { gap: 'unverified' }) }
 }
 
 /**

@@ -162,5 +162,5 @@ async function print(scene: Scene): Promise<void> {
   const file = readFileSync(await saved(pat, 'Save the file'), 'utf8')
   assert.equal((await verifyDeclaration(file, town.trust)).difference, undefined)
   await pat.click('I have printed it')
-  await findDue(pat, 'Next: See and announce the result')
+  await pat.sees('Open the report')
 }

@@ -148,12 +148,12 @@ describe('the release of a count', () => {
       agreeOnTotals(chain, election, 0, 0)
       assert.deepEqual(await duePages(browser, election), ['release'])
       const stale = await browser.open(`release?election=${election}`)
-      assert.match(stale.text, /ballots that count<\/dt><dd>4.*Deadline/s)
+      assert.match(stale.text, /ballots that count">4.*Deadline/s)
       const fresh = await assertStaleSignsNothing(scene, stale, () => {
         strikeOff(chain, election, 0)
         agreeOnTotals(chain, election, 1, 0)
       })
-      assert.match(fresh.text, /Nothing was signed.*ballots that count<\/dt><dd>3/s)
+      assert.match(fresh.text, /Nothing was signed.*ballots that count">3/s)
       assert.match((await browser.sign(fresh)).text, /You have signed.*Take back my signature/s)
       assert.equal(standingOf(chain, election), 'closed: release')
       cosign(chain, election)
@@ -417,8 +417,8 @@ describe('the declaration', () => {
       assert.deepEqual(recordOf(chain, election).ending?.declaration?.lots, [{ question: 0, order: [1, 0] }])
       const browser = await restart()
       assert.deepEqual(await duePages(browser, election), ['declaration'])
-      await browser.send('declaration', { election })
-      assert.deepEqual(await duePages(browser, election), ['result'])
+      assert.match((await browser.send('declaration', { election })).text, /Open the report.*Announce the/s)
+      assert.deepEqual(await duePages(browser, election), ['put-away'])
     }))
 
   it('is in the archive, and can be verified there', () =>

@@ -1,7 +1,9 @@
 /** The page from which the clerk prints the declaration, and the file itself. */
 import { declarationPage as declarationFile } from '../../../office/output/report/declaration.ts'
 import { declarationId, declaredAt } from '../../model/ending.ts'
+import { recountElection, recountSeries } from '../../model/recount.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { findTask } from '../../model/tasks/index.ts'
 import { familyIn } from '../../model/tasks/task.ts'
 import { afterwardsFile } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
@@ -10,6 +12,7 @@ import { actions, lead, linkButton, NEW_TAB, paragraph } from '../frame/componen
 import { printable, savedFile } from '../frame/downloads.ts'
 import { button, electionForm } from '../frame/fields.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { beginRecount } from '../results/result.ts'
 
 export const declarationPage: Page = electionPage({ path: 'declaration', show, submit })
 
@@ -47,10 +50,15 @@ function show({ texts }: PageRequest, { uuid, situation }: DeskElection): PageRe
   }
 }
 
-/** Marks the declaration as printed. One sheet serves all electorates of a poll. */
-async function submit({ folder }: PageRequest, { uuid, situation }: DeskElection): Promise<PageResponse> {
+/** Marks the declaration as printed, for all electorates of a poll, and brings the report up to date. */
+async function submit(request: PageRequest, election: DeskElection): Promise<PageResponse> {
+  const { folder } = request
+  const { uuid, kind, situation } = election
   const printedDeclaration = declaredAt(familyIn(situation).all)
   for (const id of situation.electorates?.map(({ draft }) => draft.uuid) ?? [uuid])
     await afterwardsFile(new ElectionFolder(folder, id)).change((after) => ({ ...after, printedDeclaration }))
-  return { goTo: linkTo('election', { election: uuid }) }
+  if (findTask(situation, 'result')?.state !== 'todo') return { goTo: linkTo('election', { election: uuid }) }
+  const path = kind === 'papers' ? 'papers-result' : 'result'
+  await beginRecount(request, election, path, kind === 'papers' ? recountSeries : recountElection)
+  return { goTo: linkTo(path, { election: uuid }) }
 }

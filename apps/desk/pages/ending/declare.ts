@@ -1,11 +1,7 @@
 /** The page on which registrars declare results. The first of them records the lots for any ties. */
-import { answerNames } from '../../../../client/rules/index.ts'
-import { caveatLines } from '../../../../client/verdict/index.ts'
-import { seatOf } from '../../../../core/ledger/index.ts'
+import { lacksTotals, seatOf, statusOf } from '../../../../core/ledger/index.ts'
 import { isFailure } from '../../../office/error.ts'
-import { html, listed, userText } from '../../../office/html.ts'
-import { lineHtml } from '../../../office/output/report/custody.ts'
-import { isolated } from '../../../office/output/report/words.ts'
+import { userText } from '../../../office/html.ts'
 import type { AnyPlan } from '../../../office/plans/changes/plan.ts'
 import { faultOfReason } from '../../../office/plans/changes/requests.ts'
 import type { Family } from '../../../office/plans/changes/scope.ts'
@@ -22,28 +18,16 @@ import { afterwardsFile } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
-import {
-  actions,
-  type Content,
-  details,
-  facts,
-  heading,
-  lead,
-  link,
-  paragraph,
-  stack,
-} from '../frame/components.ts'
+import { actions, type Content, details, facts, lead, link, paragraph } from '../frame/components.ts'
 import { button, electionForm, field, foldedFields, hidden } from '../frame/fields.ts'
 import { problemHtml } from '../frame/problem.ts'
 import { PLAN_FIELD, signingPage } from '../frame/signing.ts'
 import { type FieldErrors, linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
-import { decisionHtml, verdictWords, viewOf } from '../results/tables.ts'
+import { decisionHtml } from '../results/tables.ts'
 import { differenceScreen } from './difference.ts'
-import { type Drawn, drawnIn, lotScreen, NONE_DRAWN, nextTie, withAnswer } from './lot.ts'
+import { type Drawn, drawnIn, isAbout, lotScreen, NONE_DRAWN, unansweredTies, withAnswers } from './lot.ts'
+import { contestsHtml } from './overview.ts'
 import { askedFor, signedHtml, signingAt } from './parts.ts'
-
-/** Maximum number of verdicts that the signing page shows unfolded. */
-const VERDICTS_MAX = 4
 
 export const declarePage: Page = electionPage({
   path: 'declare',
@@ -54,6 +38,7 @@ export const declarePage: Page = electionPage({
 
 /** A plan with the results that it declares, and the fields from which the page plans it again. */
 interface Declaring {
+  readonly family: Family
   readonly plan: AnyPlan & { readonly contests?: readonly Contest[] }
   readonly fields: Readonly<Record<string, string>>
   readonly more: Content
@@ -93,7 +78,7 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   if (asked.open.length === 0) return { title, body: await signedHtml(request, election, asked) }
   try {
     const plan = planSignature(family, idOf(asked.open[0]![0]!), { publicKey }, { now })
-    return await signing(request, election, { plan, fields: {}, more: own }, form)
+    return await signing(request, election, { family, plan, fields: {}, more: own }, form)
   } catch (error) {
     if (isFailure(error, 'lot-unfit')) return { title, body: [problemHtml(texts, error), own] }
     throw error
@@ -109,18 +94,35 @@ async function ownAcceptance(
 ): Promise<PageResponse> {
   const { texts } = request
   const { acceptance: earlier = '', ...drawn } = drawnIn(form)
-  const uncertain = contestsOf(family).filter(({ isUncertain }) => isUncertain)
+  const contests = contestsOf(dueIn(family, drawn))
+  const uncertain = contests.filter(({ isUncertain }) => isUncertain)
   if (uncertain.length === 0) return ownDeclaration(request, election, family, drawn, form)
   const isAnswer = form?.names.includes('acceptance')
+  const canWait = uncertain.length < contests.filter(isReady).length
+  if (isAnswer && canWait && form!.text('does') === 'later') {
+    const later = uncertain.map((one) => one.election)
+    return ownDeclaration(request, election, family, { ...drawn, later }, form)
+  }
   const acceptance = isAnswer ? form!.text('acceptance') : earlier
   const fault = faultOfReason(acceptance)
   if (fault === undefined) return ownDeclaration(request, election, family, { ...drawn, acceptance }, form)
   const stale = form?.text(PLAN_FIELD) ? { '': texts.signing.changed } : {}
   const errors = isAnswer ? { acceptance: texts.plans[fault] } : stale
-  return differenceScreen(request, election.uuid, uncertain, acceptance, errors)
+  const overview = await contestsHtml(request, family, contests)
+  return differenceScreen(request, { uuid: election.uuid, overview, canWait, errors }, uncertain, acceptance)
 }
 
-/** Asks for the lot of each tie in turn, and then shows the plan. */
+function isReady({ records }: Pick<Contest, 'records'>): boolean {
+  return records.every((one) => statusOf(one) === 'tallied' && !lacksTotals(one))
+}
+
+/** Leaves out the papers that the clerk has put off, unless no other one can be declared. */
+function dueIn(family: Family, { later }: Pick<Drawn, 'later'>): Family {
+  const all = family.all.filter(({ draft }) => !later.includes(draft.uuid))
+  return !family.isPoll && all.some((one) => isReady({ records: [one] })) ? { ...family, all } : family
+}
+
+/** Asks for the lots of all ties, and then shows the plan. */
 async function ownDeclaration(
   request: PageRequest,
   election: DeskElection,
@@ -136,9 +138,9 @@ async function ownDeclaration(
   const typed = form?.text('remark') ?? ''
   const fault = typed === '' ? undefined : faultOfReason(typed)
   const reason = fault ? '' : typed
-  const planWith = ({ lots }: Drawn): ReturnType<typeof planDeclaration> =>
+  const planWith = ({ lots, later }: Drawn): ReturnType<typeof planDeclaration> =>
     planDeclaration(
-      family,
+      dueIn(family, { later }),
       { publicKey: situation.registrar! },
       { lots, leavesTies: true, acceptsDifference, reason: acceptance ?? (reason || undefined), now },
     )
@@ -149,17 +151,26 @@ async function ownDeclaration(
   } catch (error) {
     // Corrected paper totals have changed a tie since the clerk recorded its lot.
     if (!isFailure(error, 'lot-unfit')) throw error
-    drawn = { ...NONE_DRAWN, acceptance }
+    drawn = { ...NONE_DRAWN, later: drawn.later, acceptance }
   }
-  const answered = nextTie(planWith(drawn).contests, drawn)
-  if (form && answered?.key === form.text('tie')) {
-    const next = withAnswer(drawn, answered, form)
-    errors = next ? {} : { 'place-1': t.lot.wrong }
-    drawn = next ?? drawn
+  const answered = unansweredTies(planWith(drawn).contests, drawn)
+  if (isAbout(answered, form)) {
+    const next = withAnswers(drawn, answered, form)
+    errors = Object.fromEntries(next.wrong.map((name) => [name, t.lot.wrong]))
+    if (dueIn(family, next.drawn) === family && next.drawn.later.length > 0)
+      errors = { 'place-1': t.lot.wrong }
+    else drawn = next.drawn
   }
   const plan = planWith(drawn)
-  const tie = nextTie(plan.contests, drawn)
-  if (tie !== undefined) return lotScreen(request, uuid, tie, drawn, errors)
+  const ties = unansweredTies(plan.contests, drawn)
+  if (ties.length > 0) {
+    const overview = await contestsHtml(request, family, plan.contests)
+    return lotScreen(
+      request,
+      { uuid, overview, ties, drawn, canWait: plan.contests.length > 1, errors },
+      form,
+    )
+  }
   const fields = { drawn: JSON.stringify(drawn), remark: reason }
   const wrong = fault ? { remark: texts.plans[fault] } : {}
   const remark = electionForm('declare', uuid, [
@@ -167,12 +178,12 @@ async function ownDeclaration(
     field({ name: 'remark', label: t.remark, hint: texts.plans.reasonHint, value: typed }, wrong),
     actions(button(texts.save, undefined, 'secondary')),
   ])
-  const hasAnswers = drawn.left.length + Object.keys(drawn.lots).length > 0
+  const hasAnswers = drawn.left.length + drawn.later.length + Object.keys(drawn.lots).length > 0
   const again = hasAnswers && paragraph(link(linkTo('declare', { election: uuid, own: 'yes' }), t.lot.again))
   const page = await signing(
     request,
     election,
-    { plan, fields, more: [!acceptsDifference && foldedFields(t.addRemark, remark), again] },
+    { family, plan, fields, more: [!acceptsDifference && foldedFields(t.addRemark, remark), again] },
     form,
   )
   return 'body' in page ? { ...page, errors: { ...page.errors, ...wrong } } : page
@@ -181,7 +192,7 @@ async function ownDeclaration(
 async function signing(
   request: PageRequest,
   election: DeskElection,
-  { plan: declaration, fields, more }: Declaring,
+  { family, plan: declaration, fields, more }: Declaring,
   form?: Form,
 ): Promise<PageResponse> {
   const { texts } = request
@@ -192,18 +203,13 @@ async function signing(
   }
   const { contests = [] } = plan
   const { reason } = plan.requests[0]!.request
-  const verdicts = (await Promise.all(contests.map((one) => verdictsOf(request, one)))).flat()
   const tables = contests.map(async ({ records, decision }) => [
     contests.length > 1 && lead(userText(records[0]!.draft.name)),
     await decisionHtml(texts, decision),
   ])
   const title = titleOf(request, election)
-  const words = await verdictWords(texts, isolated)
-  const caveats = new Set(contests.flatMap(({ decision }) => caveatLines(decision, words)))
   const summary = [
-    verdicts.length > VERDICTS_MAX ? details(t.verdicts({ count: verdicts.length }), verdicts) : verdicts,
-    [...caveats].map((line) => paragraph(lineHtml(line))),
-    contests.map((one) => lotsHtml(request, one)),
+    await contestsHtml(request, family, contests),
     reason !== '' && facts([[t.remark, userText(reason)]]),
     paragraph(t.declare),
   ]
@@ -221,20 +227,4 @@ async function castDoubts(request: PageRequest, election: DeskElection): Promise
   }
   const doubt = await doubtAboutCast(request, elections)
   return doubt === undefined ? [] : [doubt]
-}
-
-async function verdictsOf({ texts }: PageRequest, { decision }: Contest): Promise<readonly Content[]> {
-  const { questions } = await viewOf(texts, decision, isolated)
-  return questions.map(({ question, headline }) =>
-    stack([heading(userText(question)), headline.map((line) => paragraph(lineHtml(line)))]),
-  )
-}
-
-/** The lots always stay in sight, because no count can check them. */
-function lotsHtml({ texts }: PageRequest, { records, lots }: Contest): Content {
-  const { questions } = records[0]!.draft
-  return lots.map(({ question, order }) => {
-    const names = order.map((answer) => answerNames(questions[question]!)[answer]!)
-    return paragraph(html`<strong>${texts.ending.lot.order}</strong> ${listed(names)}`)
-  })
 }

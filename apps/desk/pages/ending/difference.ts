@@ -3,18 +3,18 @@ import { uncertainLines } from '../../../../client/verdict/index.ts'
 import { userText } from '../../../office/html.ts'
 import { isolated } from '../../../office/output/report/words.ts'
 import { type Contest, isVoidable } from '../../../office/plans/ending/declaration.ts'
-import { actions, details, heading, lead, link, list, paragraph } from '../frame/components.ts'
+import { actions, details, heading, link, list, paragraph } from '../frame/components.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
-import { type FieldErrors, linkTo, type PageRequest, type Screen } from '../page.ts'
+import { linkTo, type PageRequest, type Screen } from '../page.ts'
 import { decisionHtml, verdictWords } from '../results/tables.ts'
+import type { LotForm } from './lot.ts'
 
 /** Shows the uncertain ballots of these contests, and the ways to an end. `typed` is the clerk's reason. */
 export async function differenceScreen(
   { texts }: PageRequest,
-  uuid: string,
+  { uuid, overview, canWait, errors }: Omit<LotForm, 'ties' | 'drawn'>,
   contests: readonly Contest[],
   typed: string,
-  errors: FieldErrors,
 ): Promise<Screen> {
   const t = texts.ending.difference
   const words = await verdictWords(texts, isolated)
@@ -31,8 +31,8 @@ export async function differenceScreen(
   const form = electionForm('declare', uuid, [
     hidden('drawn', ''),
     field({ name: 'acceptance', label: t.reason, hint: texts.plans.reasonHint, value: typed }, errors),
-    actions(button(t.accept, 'accept')),
+    actions(button(t.accept, 'accept'), canWait && button(texts.ending.later, 'later', 'plain')),
   ])
-  const body = [lead(words.verdict.gaps.uncertain), paragraph(t.story), await Promise.all(parts), form]
+  const body = [overview, paragraph(t.story), await Promise.all(parts), form]
   return { title: t.title, errors, body }
 }

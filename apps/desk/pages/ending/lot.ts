@@ -1,17 +1,18 @@
-/** The form in which a registrar records the lot that was drawn for a tie, or leaves the tie open. */
+/** The form in which a registrar records the lots of all ties, leaves ties open, or puts them off. */
 import * as z from 'zod'
 import { type OpenTie, withLot } from '../../../../client/verdict/index.ts'
 import { html, listed, userText } from '../../../office/html.ts'
 import type { Contest, DrawnLots } from '../../../office/plans/ending/declaration.ts'
 import type { Form } from '../forms.ts'
-import { actions, details, heading, paragraph } from '../frame/components.ts'
-import { button, electionForm, hidden, selectField } from '../frame/fields.ts'
+import { actions, type Content, details, paragraph } from '../frame/components.ts'
+import { button, electionForm, fieldGroup, hidden, selectField } from '../frame/fields.ts'
 import type { FieldErrors, PageRequest, Screen } from '../page.ts'
 
 const NUMBER = z.int().min(0)
 const DRAWN = z.object({
   lots: z.record(z.string(), z.array(z.object({ question: NUMBER, order: z.array(NUMBER) }))),
   left: z.array(z.string()),
+  later: z.array(z.string()).default([]),
   acceptance: z.string().optional(),
 })
 
@@ -20,11 +21,13 @@ export interface Drawn {
   readonly lots: DrawnLots
   /** The keys of the ties that are to stay open. */
   readonly left: readonly string[]
+  /** The uuids of the papers that are to be declared another time. */
+  readonly later: readonly string[]
   /** The public reason for which the clerk accepts uncertain ballots. */
   readonly acceptance?: string | undefined
 }
 
-export const NONE_DRAWN: Drawn = { lots: {}, left: [] }
+export const NONE_DRAWN: Drawn = { lots: {}, left: [], later: [] }
 
 export function drawnIn(form?: Form): Drawn {
   try {
@@ -40,8 +43,8 @@ export interface Tie extends OpenTie {
   readonly key: string
 }
 
-/** Returns the first tie on which the clerk has not answered. */
-export function nextTie(contests: readonly Contest[], { left }: Drawn): Tie | undefined {
+/** Returns the ties on which the clerk has not answered. */
+export function unansweredTies(contests: readonly Contest[], { left }: Drawn): readonly Tie[] {
   return contests
     .flatMap((contest) =>
       contest.ties.map((tie) => ({
@@ -50,55 +53,83 @@ export function nextTie(contests: readonly Contest[], { left }: Drawn): Tie | un
         key: [contest.election, tie.question, ...tie.answers].join(),
       })),
     )
-    .find(({ key }) => !left.includes(key))
+    .filter(({ key }) => !left.includes(key))
 }
 
-/** The last of the tied answers needs no field. */
-function placesOf({ answers }: Tie): readonly string[] {
-  return answers.slice(1).map((_, i) => `place-${i + 1}`)
+/** Names the fields of the form's tie with this index. The last of the tied answers needs none. */
+function placesOf({ answers }: Tie, index: number): readonly string[] {
+  return answers.slice(1).map((_, i) => (index === 0 ? `place-${i + 1}` : `tie-${index + 1}-place-${i + 1}`))
 }
 
-/** Adds the form's answer on a tie. Returns undefined unless each place has another of the tied answers. */
-export function withAnswer(drawn: Drawn, tie: Tie, form: Form): Drawn | undefined {
-  if (form.text('does') === 'leave') return { ...drawn, left: [...drawn.left, tie.key] }
-  const chosen = placesOf(tie).flatMap((name) => tie.answers.filter((one) => `${one}` === form.text(name)))
-  if (new Set(chosen).size < tie.answers.length - 1) return undefined
-  const order = [...new Set([...chosen, ...tie.answers])]
-  const { election, lots } = tie.contest
-  return { ...drawn, lots: { ...drawn.lots, [election]: withLot(lots, { question: tie.question, order }) } }
+const keyOf = (ties: readonly Tie[]): string => ties.map(({ key }) => key).join(' ')
+
+/** Whether a form has asked about exactly these ties. */
+export function isAbout(ties: readonly Tie[], form: Form | undefined): form is Form {
+  return ties.length > 0 && form?.text('tie') === keyOf(ties)
 }
 
-export function lotScreen(
-  { texts }: PageRequest,
-  uuid: string,
-  tie: Tie,
-  drawn: Drawn,
-  errors: FieldErrors,
-): Screen {
+/**
+ * Adds the form's answers. The buttons `leave` and `later` apply to the ties without a choice. `wrong` has the
+ * first field of each other tie whose places do not all have different answers.
+ */
+export function withAnswers(
+  before: Drawn,
+  ties: readonly Tie[],
+  form: Form,
+): { readonly drawn: Drawn; readonly wrong: readonly string[] } {
+  const [lots, left, later] = [{ ...before.lots }, [...before.left], [...before.later]]
+  const wrong: string[] = []
+  for (const [index, tie] of ties.entries()) {
+    const {
+      answers,
+      question,
+      contest: { election },
+    } = tie
+    const places = placesOf(tie, index)
+    const chosen = new Set(places.flatMap((name) => answers.filter((one) => `${one}` === form.text(name))))
+    const order = [...new Set([...chosen, ...answers])]
+    if (chosen.size === places.length) lots[election] = withLot(lots[election] ?? [], { question, order })
+    else if (chosen.size === 0 && form.text('does') === 'leave') left.push(tie.key)
+    else if (chosen.size === 0 && form.text('does') === 'later') later.push(election)
+    else wrong.push(places[0]!)
+  }
+  return { drawn: wrong.length > 0 ? before : { ...before, lots, left, later }, wrong }
+}
+
+export interface LotForm {
+  readonly uuid: string
+  readonly overview: Content
+  readonly ties: readonly Tie[]
+  readonly drawn: Drawn
+  /** Whether there are other results, which can be declared without the tied ones. */
+  readonly canWait: boolean
+  readonly errors: FieldErrors
+}
+
+export function lotScreen({ texts }: PageRequest, asked: LotForm, form?: Form): Screen {
+  const { uuid, overview, ties, drawn, canWait, errors } = asked
   const t = texts.ending.lot
-  const { draft } = tie.contest.records[0]!
-  const options = [
-    { value: '', text: texts.choose },
-    ...tie.answers.map((answer, i) => ({ value: `${answer}`, text: tie.names[i]! })),
-  ]
+  const groups = ties.map((tie, index) => {
+    const { draft } = tie.contest.records[0]!
+    const options = [
+      { value: '', text: texts.choose },
+      ...tie.answers.map((answer, i) => ({ value: `${answer}`, text: tie.names[i]! })),
+    ]
+    const places = placesOf(tie, index).map((name, i) => {
+      const chosen = isAbout(ties, form) ? form.text(name) : ''
+      return selectField({ name, label: t.place({ number: i + 1 }), chosen, options }, errors)
+    })
+    const paper = draft.uuid === uuid ? undefined : html`${userText(draft.name)}: `
+    const legend = html`<h2>${paper}${userText(draft.questions[tie.question]!.question)}</h2>`
+    return fieldGroup(legend, [paragraph(html`${t.tied} ${listed(tie.names)}`), places])
+  })
   const fields = [
     hidden('drawn', JSON.stringify(drawn)),
-    hidden('tie', tie.key),
-    placesOf(tie).map((name, i) =>
-      selectField({ name, label: t.place({ number: i + 1 }), chosen: '', options }, errors),
-    ),
-    actions(button(texts.continue, 'lot')),
+    hidden('tie', keyOf(ties)),
+    groups,
+    actions(button(texts.continue, 'lot'), canWait && button(texts.ending.later, 'later', 'plain')),
     details(t.none, [paragraph(t.noneStory), actions(button(t.leave, 'leave', 'secondary'))]),
   ]
-  return {
-    title: texts.elections.tasks.lot,
-    errors,
-    body: [
-      draft.uuid !== uuid && paragraph(userText(draft.name)),
-      heading(userText(draft.questions[tie.question]!.question)),
-      paragraph(html`${t.tied} ${listed(tie.names)}`),
-      paragraph(t.story),
-      electionForm('declare', uuid, fields),
-    ],
-  }
+  const body = [overview, paragraph(t.story), electionForm('declare', uuid, fields)]
+  return { title: texts.elections.tasks.lot, errors, body }
 }

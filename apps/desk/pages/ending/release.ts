@@ -1,15 +1,16 @@
 /** The page on which registrars compare ballots and voters, and release the count. */
 
-import { type ReconciliationRow, reconciliationView, waitLines } from '../../../../client/changes/index.ts'
-import { reconciliationOf } from '../../../../client/index.ts'
+import { waitLines } from '../../../../client/changes/index.ts'
 import {
   awaitsCount,
   countDeadlineOf,
   type ElectionRecord,
   hasCountBegun,
+  isRoster,
   isSameAct,
   isVoid,
   seatOf,
+  statusOf,
 } from '../../../../core/ledger/index.ts'
 import { html, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
@@ -19,10 +20,12 @@ import { planRequests } from '../../../office/plans/changes/requests.ts'
 import { differenceIn, planRelease, readOriginals } from '../../../office/plans/ending/release.ts'
 import { planSignature } from '../../../office/plans/requests/cosign.ts'
 import { takesUnstrikes } from '../../../office/plans/voters/unstrike.ts'
+import type { Problem } from '../../../office/problem.ts'
 import { requestsOf } from '../../../office/reading/chain/requests.ts'
 import { idOf } from '../../../office/reading/chain/standing.ts'
 import { labelOf } from '../../../office/register/codes/compare.ts'
 import type { MissedRevocation } from '../../../office/register/codes/spares/later-changes.ts'
+import { oneLine } from '../../../office/text.ts'
 import { familyAt } from '../../model/ending.ts'
 import { missedIn, uncarriedIn } from '../../model/paper/carried.ts'
 import { lapsedIn } from '../../model/paper/late.ts'
@@ -39,7 +42,6 @@ import type { Form } from '../forms.ts'
 import {
   actions,
   type Content,
-  details,
   facts,
   heading,
   lead,
@@ -48,13 +50,13 @@ import {
   list,
   paragraph,
   subheading,
-  table,
 } from '../frame/components.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import { PLAN_FIELD, signingPage } from '../frame/signing.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
 import { nameHtml } from '../polling/look-up.ts'
 import { lapsedHtml } from '../polling/retract.ts'
+import { checksHtml } from './overview.ts'
 import { askedFor, signedHtml, signingAt } from './parts.ts'
 
 export const releasePage: Page = electionPage({
@@ -74,7 +76,9 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   const uncounted = family.all.filter(awaitsTotals)
   const due = requestsOf(family.all, now).flatMap(({ kind, record }) => (kind === 'release' ? [record] : []))
   if (publicKey === undefined || ![...due, ...uncounted].some((record) => seatOf(record, publicKey) >= 0))
-    return { title, body: await standingHtml(request, election, family.all) }
+    return hasReleased(request, election)
+      ? { goTo: linkTo('election', { election: election.uuid }) }
+      : { title, body: await standingHtml(request, election, family.all) }
   const asked = askedFor('release', family.all, election)
   const [open] = asked.open
   if (!open && asked.signed.length > 0) return { title, body: await signedHtml(request, election, asked) }
@@ -102,8 +106,27 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   const problems = [
     ...plan.problems.filter(({ code }) => code !== 'paper-differs'),
     ...plan.requests.flatMap(({ record }) => differenceIn(record)),
+    ...uncorrectedIn(family.all),
   ]
-  return signing(request, election, { ...plan, problems }, [...uncarried.values()].flat(), form)
+  return signing(request, election, { ...plan, problems }, family.all, [...uncarried.values()].flat(), form)
+}
+
+/** Whether this page has signed, and has nothing to report about that. */
+function hasReleased({ work }: PageRequest, { uuid }: DeskElection): boolean {
+  const last = work.at(linkTo('release', { election: uuid }))
+  return last?.state === 'done' && last.warnings.length === 0
+}
+
+/** Names the cancelled papers that no copy replaces yet. A meeting's motions are counted one by one anyway. */
+function uncorrectedIn(all: readonly ElectionRecord[]): readonly Problem[] {
+  if (all.some(isRoster)) return []
+  return all
+    .filter((one) => statusOf(one) === 'cancelled')
+    .map(({ draft }) => ({
+      code: 'paper-cancelled',
+      field: [draft.uuid],
+      message: (t) => t.ending.uncorrected({ name: oneLine(draft.name) }),
+    }))
 }
 
 /** Shows the figures for signing. If they are in doubt, first asks whether the clerk can put them right. */
@@ -111,6 +134,7 @@ async function signing(
   request: PageRequest,
   election: DeskElection,
   plan: AnyPlan,
+  all: readonly ElectionRecord[],
   uncarried: readonly KnownVoter[],
   form?: Form,
 ): Promise<PageResponse> {
@@ -118,13 +142,14 @@ async function signing(
   const t = texts.ending
   const title = texts.elections.tasks.release
   const records = plan.requests.map(({ record }) => record)
-  const figures = await figuresHtml(request, records)
+  const figures = await checksHtml(request, all, records)
   const hasPaper = election.situation.files.allowsPaper !== false
   const despite = hashOfPlan(plan)
   const doubtful = records.filter(({ draft }) =>
     plan.problems.some(({ code, field }) => code !== 'request-waits' && field?.[0] === draft.uuid),
   )
-  if (doubtful.length > 0 && form?.text('despite') !== despite) {
+  const lacksCopy = plan.problems.some(({ code }) => code === 'paper-cancelled')
+  if ((doubtful.length > 0 || lacksCopy) && form?.text('despite') !== despite) {
     const body = [
       figures,
       plan.problems.map(({ code, message }) => paragraph(textOf(message, texts.tag), { 'data-code': code })),
@@ -134,7 +159,8 @@ async function signing(
         records.length > 1 && subheading(userText(one.draft.name)),
         mendsHtml(request, one),
       ]),
-      paragraph(t.despiteStory),
+      lacksCopy && paragraph(link(linkTo('election', { election: election.uuid }), texts.draft.toTasks)),
+      doubtful.length > 0 && paragraph(t.despiteStory),
       electionForm('release', election.uuid, [
         hidden('despite', despite),
         actions(button(t.despite, undefined, 'secondary')),
@@ -142,18 +168,23 @@ async function signing(
     ]
     return { title, body, errors: form?.text(PLAN_FIELD) ? { '': texts.signing.changed } : {} }
   }
+  const common = signingAt('release', election, plan, { despite })
+  const hasDeadline = records.some(countDeadlineOf)
   const page = {
-    ...signingAt('release', election, plan, { despite }),
+    ...common,
+    // A signature lapses one day, but the registrars can then sign again.
+    ...(!hasDeadline && { signatures: { ...common.signatures!, deadline: undefined } }),
     title,
     summary: [
       figures,
       hasPaper && doubtful.length === 0 && paragraph(t.compare),
-      records.some(countDeadlineOf) && paragraph(t.release),
+      hasDeadline && paragraph(t.release),
     ],
     more: hasPaper && mendsHtml(request, election.slowest!.record),
     button: title,
   }
-  return signingPage(request, page, form)
+  const response = await signingPage(request, page, form)
+  return 'body' in response ? { ...response, statesDeadline: true } : response
 }
 
 /** Links to the pages that correct an election's strikes and totals. */
@@ -212,41 +243,6 @@ async function revoking(
     { ...signingAt('release', election, plan), title, summary, button: texts.plans.sign },
     form,
   )
-}
-
-/** The figures that stand side by side if a release has several elections. */
-const COLUMNS: readonly ReconciliationRow['name'][] = ['counting', 'struckOff', 'paperBallots']
-
-/** Draws the reconciliation, with a row for each of several elections, and says which ballots stay sealed. */
-async function figuresHtml({ texts }: PageRequest, records: readonly ElectionRecord[]): Promise<Content> {
-  const words = await changeWords(texts, records[0]!)
-  const t = words.changes.reconciliation
-  const figures = records.map(reconciliationOf)
-  const views = figures.map((one) => reconciliationView(one, words).rows)
-  const lists = views.map((rows) => facts(rows.map(({ label, value }) => [label, value])))
-  const names = records.map(({ draft }) => userText(draft.name))
-  const sealed = figures.map(({ toBeSealed }, i) => {
-    const text = toBeSealed !== undefined && t.staysSealed({ ballots: words.format.number(toBeSealed) })
-    return text !== false && paragraph(records.length > 1 ? html`${names[i]}: ${text}` : text)
-  })
-  if (records.length === 1) return [lists, sealed]
-  const columns = COLUMNS.filter((column) => views.flat().some(({ name }) => name === column))
-  const rows = views.map((own, i) => [
-    names[i],
-    ...columns.map((column) => own.find(({ name }) => name === column)?.value),
-  ])
-  return [
-    table({
-      caption: t.heading,
-      columns: [texts.plans.appliesTo, ...columns.map((one) => t.rows[one])],
-      rows,
-    }),
-    sealed,
-    details(
-      texts.ending.figures,
-      lists.map((one, i) => [lead(names[i]), one]),
-    ),
-  ]
 }
 
 /** Says why there is nothing to sign. */

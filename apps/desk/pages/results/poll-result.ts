@@ -22,7 +22,7 @@ import { about } from '../frame/subject.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
 import { recountDownload, recountFilesHtml } from './recount-files.ts'
 import { announcementHtml } from './result.ts'
-import { noticeText, oneLine, resultHtml, resultTable } from './tables.ts'
+import { noticeText, oneLine, resultTable, summaryHtml } from './tables.ts'
 
 export const pollResultPage: Page = { path: 'poll-result', show }
 
@@ -89,7 +89,7 @@ async function resultOf(request: PageRequest, id: string, poll: CertifiedPoll): 
     title: t.ofAll,
     body: [
       panelOf(gapsOf(texts, poll)),
-      await resultHtml(texts, figures),
+      await summaryHtml(texts, figures),
       paragraph(linkButton(linkTo('poll-result', { poll: id, file: 'table' }), t.saveTable, 'secondary')),
       recountFilesHtml(texts, figures, (file) => linkTo('poll-result', { poll: id, file })),
       announcementHtml(

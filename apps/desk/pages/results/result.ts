@@ -49,7 +49,7 @@ import { textLanguageForm } from '../frame/language.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
 import { callsOf } from '../return-codes/calls.ts'
 import { recountDownload, recountFilesHtml } from './recount-files.ts'
-import { noticeText, resultHtml } from './tables.ts'
+import { noticeText, summaryHtml } from './tables.ts'
 
 export const resultPage: Page = electionPage({ path: 'result', show, submit })
 
@@ -88,7 +88,7 @@ async function show(request: PageRequest, election: DeskElection): Promise<PageR
       agreed !== undefined &&
         agreed.ballots !== struck &&
         panel(textOf((all) => all.totals.otherNumber({ ballots: agreed.ballots, struck }), texts.tag)),
-      await resultHtml(texts, figures),
+      await summaryHtml(texts, figures),
       paragraph(linkButton(linkTo('kept', { election: uuid, file: 'table' }), t.saveTable, 'secondary')),
       heading(t.recount),
       recordHtml(request, uuid, record, after),
@@ -143,9 +143,6 @@ export function recordHtml(
       recounting(t.recountNow({ ballots: number })),
     ])
   const proven = factorProofsOf(record)?.proofs.length ?? 0
-  // Without factor proofs (docs/specification/protocol.md), a single trustee could falsify decrypted rankings
-  // and grades. Votes that are simply added up are not affected.
-  const isUnproven = proven < record.decryptions.length && record.draft.questions.some(isNumbers)
   const saving = (file: string, text: string): Html =>
     paragraph(linkButton(linkTo('kept', { election: uuid, file }), text, 'secondary'))
   const links = stack([
@@ -161,7 +158,9 @@ export function recordHtml(
     proven > 0 && saving('proofs', t.saveProofs),
     record.companion !== undefined && saving('companion', t.saveCompanion),
   ])
-  const verdict = (isUnproven ? t.isUnproven : t.isSound)({ ballots: formatOf(texts).number(kept.ballots) })
+  const verdict = (isUnproven(record) ? t.isUnproven : t.isSound)({
+    ballots: formatOf(texts).number(kept.ballots),
+  })
   if (kept.problem === undefined)
     return stack([
       paragraph(verdict),
@@ -179,19 +178,28 @@ export function recordHtml(
   ])
 }
 
+/**
+ * Whether rankings or grades lack factor proofs (docs/specification/protocol.md), so that a single trustee could
+ * have falsified them. Votes that are simply added up are not affected.
+ */
+export function isUnproven(record: ElectionRecord): boolean {
+  const proven = factorProofsOf(record)?.proofs.length ?? 0
+  return proven < record.decryptions.length && record.draft.questions.some(isNumbers)
+}
+
 async function submit(request: PageRequest, election: DeskElection): Promise<undefined> {
   if (ownRecord(election)?.result) await beginRecount(request, election, 'result', recountElection)
 }
 
 /** Starts a recount, as the background work of the page at `path`. */
 export async function beginRecount(
-  { network, work, texts }: PageRequest,
+  { network, work, texts, folder: desk }: PageRequest,
   election: DeskElection,
   path: string,
-  run: typeof recountElection,
+  run: (...args: Parameters<typeof recountElection>) => Promise<unknown>,
 ): Promise<undefined> {
   const poll = election.slowest && (await pollOfMember(network!, election.slowest.record))
-  const recount = { folder: election.folder, language: texts.tag, calls: await callsOf(election), poll }
+  const recount = { desk, folder: election.folder, language: texts.tag, calls: await callsOf(election), poll }
   await work.begin(linkTo(path, { election: election.uuid }), (reporter) =>
     network!.whileSending(reporter, (connection) => run(recount, connection, reporter)),
   )

@@ -13,6 +13,7 @@ import {
 import {
   type Decision,
   decide,
+  finalityLines,
   type ResultView,
   resultView,
   turnoutShare,
@@ -23,10 +24,11 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadVerdictTexts } from '../../../locales/verdict-texts.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { drawingHtml } from '../../../office/output/report/drawing.ts'
+import { overviewHtml } from '../../../office/output/report/overview.ts'
 import { isolated } from '../../../office/output/report/words.ts'
 import { resultSheet } from '../../../office/output/results/result-sheet.ts'
 import { workbook } from '../../../office/spreadsheet.ts'
-import { heading } from '../frame/components.ts'
+import { details, heading, stack } from '../frame/components.ts'
 import { formatOf, type LocalTexts } from '../frame/format.ts'
 
 /** Loads the words of verdicts in the desk's language. */
@@ -34,7 +36,7 @@ export async function verdictWords(texts: LocalTexts, name: (name: string) => st
   return { ...(await loadVerdictTexts(texts.tag)), format: formatOf(texts), name }
 }
 
-export async function viewOf(
+async function viewOf(
   texts: LocalTexts,
   decision: Decision,
   name: (name: string) => string,
@@ -45,6 +47,17 @@ export async function viewOf(
 /** Draws each question's verdict and figures, and then the turnout. */
 export async function resultHtml(texts: Texts, figures: Figures): Promise<Html> {
   return decisionHtml(texts, decide(figures))
+}
+
+/** Draws the table of a vote that has one result, and folds its other figures away. */
+export async function summaryHtml(texts: Texts, figures: Figures): Promise<Html> {
+  const decision = decide(figures)
+  const verdicts = await verdictWords(texts, isolated)
+  return stack([
+    overviewHtml([{ decision }], { verdicts }),
+    drawingHtml(paragraphs(finalityLines(decision, verdicts))),
+    details(texts.ending.figures, await decisionHtml(texts, decision)),
+  ])
 }
 
 export async function decisionHtml(texts: Texts, decision: Decision): Promise<Html> {

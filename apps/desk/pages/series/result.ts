@@ -1,25 +1,44 @@
-/** The page with the results of all ballot papers. */
+/** The page with the results of all ballot papers. One button recounts them all. */
 
-import { lacksPaperTotals } from '../../../../client/index.ts'
-import { closingOf, type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
+import { type Figures, lacksPaperTotals } from '../../../../client/index.ts'
+import { closingOf, type ElectionRecord, isVoid, leftOutCount } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { userText } from '../../../office/html.ts'
+import { overviewHtml, overviewPaper } from '../../../office/output/report/overview.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import { presentSettings } from '../../model/desk.ts'
+import { recountSeries } from '../../model/recount.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { checkedFigures } from '../../store/afterwards.ts'
+import { afterwardsFile, checkedFigures, isCurrent, stateOf } from '../../store/afterwards.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { electionPage, unknownElection } from '../elections/election-page.ts'
 import { statusText } from '../elections/poll.ts'
-import { type Content, heading, link, panel, paragraph, withLink } from '../frame/components.ts'
-import { readyText } from '../frame/fields.ts'
+import { overviewWords } from '../ending/overview.ts'
+import {
+  actions,
+  type Content,
+  details,
+  heading,
+  lead,
+  link,
+  linkButton,
+  NEW_TAB,
+  panel,
+  paragraph,
+  withLink,
+} from '../frame/components.ts'
+import { button, electionForm, readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { textLanguageForm } from '../frame/language.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
-import { announcementHtml, onwardHtml } from '../results/result.ts'
+import { announcementHtml, beginRecount, isUnproven, onwardHtml } from '../results/result.ts'
 import { noticeText, oneLine, resultHtml } from '../results/tables.ts'
 
-export const papersResultPage: Page = electionPage({ path: 'papers-result', show })
+export const papersResultPage: Page = electionPage({
+  path: 'papers-result',
+  show,
+  submit: (request, election) => beginRecount(request, election, 'papers-result', recountSeries),
+})
 
 async function show(request: PageRequest, election: DeskElection): Promise<PageResponse> {
   const { uuid, papers, journal } = election
@@ -29,12 +48,29 @@ async function show(request: PageRequest, election: DeskElection): Promise<PageR
   const own = await votersTexts(request, journal.letters)
   const records = papers.papers.map(({ record }) => record)
   const results = await Promise.all(records.map((record) => resultOf(request, own, record)))
+  const words = await overviewWords(texts, records[0]!)
+  const rows = results.map(({ figures }, i) => overviewPaper(records[i]!, words, figures))
+  const counted = results.flatMap(({ figures }) => figures ?? [])
+  const parts = counted.map(async (figures) =>
+    details(userText(figures.name), [
+      await resultHtml(texts, figures),
+      paragraph(link(linkTo('result', { election: figures.uuid }), t.saveRecord)),
+    ]),
+  )
   return {
     title: t.title,
     body: [
-      results.map(({ content }, i) => [heading(userText(records[i]!.draft.name)), content]),
-      records.some(({ result }) => result !== undefined) && [
-        paragraph(link(linkTo('series-report', { election: uuid }), t.wholeReport)),
+      counted.some(lacksPaperTotals) &&
+        panel(withLink(t.paperMissing, linkTo('totals', { election: uuid }), texts.elections.tasks.totals)),
+      overviewHtml(rows, words),
+      counted.length > 0 && [
+        await recountHtml(
+          request,
+          election,
+          records.filter(({ result }) => result !== undefined),
+        ),
+        heading(texts.ending.figures),
+        await Promise.all(parts),
         announcementHtml(texts, records, [
           readyText(
             texts,
@@ -44,35 +80,64 @@ async function show(request: PageRequest, election: DeskElection): Promise<PageR
           ),
           textLanguageForm(texts, own, { page: 'papers-result', id: 'notice', query: { election: uuid } }),
         ]),
-        onwardHtml(texts, election),
       ],
     ],
   }
 }
 
-/** Returns a paper's part of the page, and its part of the announcement in the voters' language `own`. */
+/** Offers the recount. After it, says how it ended, and leads to the report and the next task. */
+async function recountHtml(
+  { texts, folder }: PageRequest,
+  election: DeskElection,
+  records: readonly ElectionRecord[],
+): Promise<Content> {
+  const t = texts.afterwards.result
+  const { uuid } = election
+  const ballots = formatOf(texts).number(
+    records.reduce((sum, one) => sum + one.ballots - leftOutCount(one), 0),
+  )
+  const form = electionForm('papers-result', uuid, actions(button(t.recountNow({ ballots }), 'recount')))
+  const kept = await Promise.all(
+    records.map(({ draft }) => afterwardsFile(new ElectionFolder(folder, draft.uuid)).read()),
+  )
+  if (kept.some(({ record }) => record?.problem !== undefined))
+    return [lead(t.isNotSound), paragraph(t.isNotSoundStory), form]
+  const {
+    calls = 0,
+    callsInJointReport = 0,
+    statesInJointReport,
+  } = await afterwardsFile(election.folder).read()
+  const isReported =
+    calls === callsInJointReport &&
+    records.every((one) => statesInJointReport?.[one.draft.uuid] === stateOf(one))
+  if (!isReported || !kept.every((after, i) => isCurrent(after, records[i]!)))
+    return [paragraph(statesInJointReport ? t.recountAgain : t.recountStory), form]
+  const report = linkTo('series-report', { election: uuid, open: 'yes' })
+  const isOtherLanguage = kept.some(({ record }) => record?.language !== texts.tag)
+  return [
+    paragraph((records.some(isUnproven) ? t.isUnproven : t.isSound)({ ballots })),
+    onwardHtml(texts, election),
+    paragraph(linkButton(report, t.openReport, 'secondary', NEW_TAB)),
+    isOtherLanguage &&
+      electionForm('papers-result', uuid, actions(button(t.inThisLanguage, 'recount', 'plain'))),
+  ]
+}
+
+/** Returns a paper's figures, and its part of the announcement in the voters' language `own`. */
 async function resultOf(
-  { texts, folder, network }: PageRequest,
+  { folder, network }: PageRequest,
   own: Texts,
   record: ElectionRecord,
-): Promise<{ readonly content: Content; readonly notice: string }> {
-  const t = texts.afterwards.result
+): Promise<{ readonly figures?: Figures; readonly notice: string }> {
   const { uuid, name } = record.draft
-  const to = (path: string): string => linkTo(path, { election: uuid })
   if (record.result === undefined) {
-    const why = (words: Texts): string =>
-      isVoid(record) ? statusText(words, record) : words.afterwards.result.notYet
-    return { content: paragraph(link(to('election'), why(texts))), notice: oneLine(`${name}: ${why(own)}`) }
+    const why = isVoid(record) ? statusText(own, record) : own.afterwards.result.notYet
+    return { notice: oneLine(`${name}: ${why}`) }
   }
   const figures = await checkedFigures(new ElectionFolder(folder, uuid), record)
   const [page] = (await presentSettings({ folder, network })).page
   return {
-    content: [
-      lacksPaperTotals(figures) &&
-        panel(withLink(t.paperMissing, to('totals'), texts.elections.tasks.totals)),
-      await resultHtml(texts, figures),
-      paragraph(link(to('result'), t.recount)),
-    ],
+    figures,
     notice: await noticeText(own, figures, formatOf(own).time(closingOf(record)), page),
   }
 }

@@ -1,0 +1,78 @@
+/** Fills the table of the vote for the release and the declaration. Papers that are left out keep their rows. */
+import { type ChangeWords, reconciliationView } from '../../../../client/changes/index.ts'
+import { reconciliationOf } from '../../../../client/index.ts'
+import { answerNames } from '../../../../client/rules/index.ts'
+import { caveatLines, type OverviewPaper } from '../../../../client/verdict/index.ts'
+import { type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
+import type { Html } from '../../../office/html.ts'
+import { overviewHtml, overviewPaper } from '../../../office/output/report/overview.ts'
+import { isolated, type Words } from '../../../office/output/report/words.ts'
+import type { Family } from '../../../office/plans/changes/scope.ts'
+import type { Contest } from '../../../office/plans/ending/declaration.ts'
+import { changeWords } from '../changes/parts.ts'
+import type { PageRequest } from '../page.ts'
+import { verdictWords } from '../results/tables.ts'
+
+export async function overviewWords(
+  texts: PageRequest['texts'],
+  record: ElectionRecord,
+): Promise<Pick<Words, 'changes' | 'verdicts'>> {
+  return { changes: await changeWords(texts, record), verdicts: await verdictWords(texts, isolated) }
+}
+
+/** Draws the figures to compare of the `released` papers. Paper totals show only once they are agreed. */
+export async function checksHtml(
+  { texts }: PageRequest,
+  all: readonly ElectionRecord[],
+  released: readonly ElectionRecord[],
+): Promise<Html> {
+  const words = await overviewWords(texts, all[0]!)
+  const papers = all
+    .filter((record) => !isRoster(record))
+    .map((record) => ({
+      ...overviewPaper(record, words),
+      ...(released.includes(record) ? checksOf(record, words.changes) : { notes: [texts.ending.leftOut] }),
+    }))
+  return overviewHtml(papers, words)
+}
+
+function checksOf(record: ElectionRecord, words: ChangeWords): OverviewPaper {
+  const figures = reconciliationOf(record)
+  const { struckOff, paperBallots = struckOff, toBeSealed } = figures
+  const { rows } = reconciliationView(figures, words)
+  const checks = rows
+    .filter(({ name }) => ['cast', 'counting', 'struckOff', 'paperBallots'].includes(name))
+    .map(({ name, ...row }) => ({ ...row, differs: name === 'paperBallots' && paperBallots !== struckOff }))
+  const notes = rows
+    .filter(({ name }) => (name === 'halfSigned' || name === 'waitingTickets') && figures[name] > 0)
+    .map(({ label, value }) => `${label}: ${value}`)
+  if (toBeSealed !== undefined)
+    notes.push(words.changes.reconciliation.staysSealed({ ballots: words.format.number(toBeSealed) }))
+  return { checks, notes }
+}
+
+/** Draws the results that a declaration would fix. Its lots stay in sight, because no count can check them. */
+export async function contestsHtml(
+  { texts }: PageRequest,
+  { all, isPoll }: Family,
+  contests: readonly Contest[],
+): Promise<Html> {
+  const words = await overviewWords(texts, all[0]!)
+  const paperOf = ({ decision, lots }: Contest): OverviewPaper => {
+    const orders = lots.map(({ question, order }) => {
+      const names = answerNames(decision.questions[question]!.question)
+      return `${texts.ending.lot.order} ${words.verdicts.format.names(order.map((i) => isolated(names[i]!)))}`
+    })
+    return { decision, notes: [...caveatLines(decision, words.verdicts), ...orders] }
+  }
+  if (isPoll || all.length === 1) return overviewHtml(contests.map(paperOf), words)
+  const papers = all
+    .filter((record) => !isRoster(record))
+    .map((record) => {
+      const contest = contests.find(({ election }) => election === record.draft.uuid)
+      return contest
+        ? { ...paperOf(contest), name: record.draft.name }
+        : { ...overviewPaper(record, words), notes: [texts.ending.leftOut] }
+    })
+  return overviewHtml(papers, words)
+}

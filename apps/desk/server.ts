@@ -12,9 +12,10 @@ import { toHex } from '../../core/base/index.ts'
 import { systemRandom } from '../../node/random.ts'
 import { guardHttp } from '../../node/web/index.ts'
 import type { Texts } from '../locales/compiled/desk.ts'
+import { encryptBelow } from '../office/encryption.ts'
 import { OfficeError } from '../office/error.ts'
 import { html } from '../office/html.ts'
-import { VOTERS_BYTES_MAX } from '../office/limits.ts'
+import { HANDOVER_BYTES_MAX, VOTERS_BYTES_MAX } from '../office/limits.ts'
 import { isAsset, readAsset } from './assets.ts'
 import { releaseLock, takeLock } from './instance-lock.ts'
 import { languageOf, textsFor } from './languages.ts'
@@ -26,6 +27,7 @@ import { Work } from './model/work.ts'
 import { readForm } from './pages/forms.ts'
 import { linkButton, paragraph } from './pages/frame/components.ts'
 import { documentOf, type Layout } from './pages/frame/document.ts'
+import { showUnlocked, submitUnlocked } from './pages/frame/locked.ts'
 import { problemHtml, problemText } from './pages/frame/problem.ts'
 import { PLAN_FIELD } from './pages/frame/signing.ts'
 import { workNotice } from './pages/frame/working.ts'
@@ -68,6 +70,7 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   const folder = await realFolder(path ?? defaultFolder())
   const session = createSession(systemRandom)
   const work = new Work()
+  const keyring = new Keyring(folder)
   const connection = networkOf(folder)
   const practice = new Practice(folder)
   const server = fastify({ bodyLimit: FORM_BYTES_MAX, forceCloseConnections: true, exposeHeadRoutes: false })
@@ -100,9 +103,11 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   const closed = new Promise<void>((resolve) => {
     close = resolve
   })
-  const handler = handlerOf({ folder, work, connection, practice, session, close })
+  const handler = handlerOf({ folder, work, keyring, connection, practice, session, close })
   server.get('/*', handler)
   server.post('/*', handler)
+  for (const path of ['compare', 'restore', 'recover'])
+    server.post(`/:place/${path}`, { bodyLimit: HANDOVER_BYTES_MAX }, handler)
   try {
     await server.listen({ host: '127.0.0.1', port })
   } catch (error) {
@@ -115,12 +120,15 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
   }
   const address = server.server.address()
   host = `127.0.0.1:${typeof address === 'object' ? address?.port : port}`
+  const release = encryptBelow(join(folder.path, 'elections'), (kind) => keyring.fileKey(kind))
   const own = `http://${host}/?key=${session.secret}`
   const url = await takeLock(folder.path, own, await textsOf(folder)).catch(async (error: unknown) => {
+    release()
     await server.close()
     throw error
   })
   const isOther = url !== own
+  if (isOther) release()
   if (isOther) await server.close()
   // A file that cannot be deleted must not keep the desk from starting. The next start tries again.
   else await practice.finishDeleting().catch(() => {})
@@ -128,6 +136,8 @@ export async function startDesk({ folder: path, port = 0 }: DeskOptions): Promis
     if (isOther) return
     await work.stop()
     await server.close()
+    keyring.lock()
+    release()
     await Promise.all([connection.stop(), practice.stop()])
     // Ignore a failure to remove the lock file, because the next desk to start replaces a stale lock file.
     await releaseLock(folder.path, own).catch(() => {})
@@ -245,6 +255,7 @@ function networkOf(folder: DeskFolder): OpenNetwork {
 interface Service {
   readonly folder: DeskFolder
   readonly work: Work
+  readonly keyring: Keyring
   readonly connection: OpenNetwork
   readonly practice: Practice
   readonly session: Session
@@ -256,8 +267,7 @@ const SHARED_PAGES: readonly string[] = ['close', 'language']
 
 /** Returns the function that answers the requests for pages. */
 function handlerOf(service: Service): (http: FastifyRequest, reply: FastifyReply) => Promise<void> {
-  const { folder, work, connection, practice, session, close } = service
-  const keyring = new Keyring(folder)
+  const { folder, work, keyring, connection, practice, session, close } = service
   return async (http, reply) => {
     const [, place, ...parts] = http.url.replace(/[?#].*$/s, '').split('/')
     const isPractice = parts[0] === PRACTICE
@@ -283,7 +293,9 @@ function handlerOf(service: Service): (http: FastifyRequest, reply: FastifyReply
       query: http.query as PageRequest['query'],
       close: () => void reply.raw.once('close', close),
     }
-    const answer = await answerOf(page, request, http).catch((error: unknown) => failure(request, error))
+    const answer = await answerOf(page, request, http, http.url.slice(base.length)).catch((error: unknown) =>
+      failure(request, error),
+    )
     if ('goTo' in answer) return void (await reply.redirect(`${base}${answer.goTo}`, 303))
     if ('content' in answer) {
       const { content, type, saveAs, policy } = answer
@@ -326,17 +338,21 @@ async function answerOf(
   page: Page | undefined,
   request: PageRequest,
   http: FastifyRequest,
+  place: string,
 ): Promise<PageResponse> {
   const { texts } = request
   if (page === undefined)
     return { title: texts.noPage, body: paragraph(linkButton('elections', texts.elections.title)) }
   if (request.network === undefined && page.needsNoNetwork !== true) return { goTo: 'network' }
-  if (http.method !== 'POST' || page.submit === undefined) return page.show(request)
+  const { submit } = page
+  if (http.method !== 'POST' || submit === undefined) return showUnlocked(request, place, page.show)
   const type = http.headers['content-type'] ?? ''
   const form = await readForm(new Uint8Array((http.body as Buffer | undefined) ?? []), type)
-  // A signature needs the plan of the present state.
-  if (form.names.includes(PLAN_FIELD)) request.network?.forgetAll()
-  return page.submit(request, form)
+  return submitUnlocked(request, form, (now) => {
+    // A signature needs the plan of the present state.
+    if (form.names.includes(PLAN_FIELD)) now.network?.forgetAll()
+    return submit(now, form)
+  })
 }
 
 /** Returns the page for an unexpected error. */
@@ -359,6 +375,7 @@ async function layoutOf(
     now,
     isPractice: network?.trust.genesis.practice === true,
     unlockedUntil: keyring.until,
+    isRegisterOpen: keyring.fileKey('register') !== undefined,
     silentSince: network?.silentSince,
     network: network && (network.trust.genesis.network || toHex(network.trust.networkId).slice(0, 8)),
     // Ignore a damaged key here, so that the "keys" page can still be drawn and can report the damage.

@@ -1,6 +1,7 @@
 /**
  * Reads and writes the files that users specify. Reads have a size limit, and each error message is one line.
- * Only the `replaceFile` functions overwrite an existing file.
+ * Only the `replaceFile` functions overwrite an existing file. In a desk's folder, codes and registers are
+ * encrypted (`encryption.ts`).
  */
 import { type FileHandle, mkdir, open, stat, unlink } from 'node:fs/promises'
 import { join, parse } from 'node:path'
@@ -8,6 +9,7 @@ import { concatAll, type Refusal, type Result, utf8 } from '../../core/base/inde
 import { type Draft, writeAtomically, writeInPlace } from '../../node/file-system.ts'
 import { asCaller } from '../../node/home/owner.ts'
 import { readTextBytes } from './encodings/decode-text.ts'
+import { type FileChunks, plainBytes, storedChunks } from './encryption.ts'
 import { isFailure, OfficeError, ofFile } from './error.ts'
 
 /**
@@ -18,6 +20,14 @@ export async function readInput(
   path: string,
   bytesMax: number,
   allocate: (bytes: number) => Uint8Array = (bytes) => new Uint8Array(bytes),
+): Promise<Uint8Array> {
+  return plainBytes(path, await readStored(path, bytesMax, allocate))
+}
+
+async function readStored(
+  path: string,
+  bytesMax: number,
+  allocate: (bytes: number) => Uint8Array,
 ): Promise<Uint8Array> {
   const file = await asCaller(path, () => open(path, 'r')).catch((error: unknown) => {
     throw unreadable(path, error)
@@ -105,12 +115,18 @@ export function fileName(name: string): string {
 
 /** Writes a whole file atomically and durably. Replaces any existing file. */
 export async function replaceFile(path: string, content: Uint8Array | string, mode = 0o644): Promise<void> {
-  await replaceFileBy(path, (draft) => draft.write(content), mode)
+  await replaceFileBy(path, fillWith(storedChunks(path, [content])), mode)
+}
+
+function fillWith(chunks: FileChunks): (draft: Draft) => Promise<void> {
+  return async (draft) => {
+    for await (const chunk of chunks) await draft.write(chunk)
+  }
 }
 
 /**
  * Lets `write` fill a temporary file piece by piece. The temporary file replaces `path` only if `write`
- * succeeds.
+ * succeeds. The file is never encrypted.
  */
 export async function replaceFileBy<T>(
   path: string,
@@ -130,14 +146,8 @@ export async function writeNewFile(path: string, content: Uint8Array | string, m
 }
 
 /** Writes a new file piece by piece. Deletes the file if producing or writing a piece fails. */
-export async function writeNewFileOf(
-  path: string,
-  pieces: AsyncIterable<Uint8Array | string> | Iterable<Uint8Array | string>,
-  mode: number,
-): Promise<void> {
-  await writeInPlace(path, { mode, failed: unwritable(path) }, async (file) => {
-    for await (const piece of pieces) await file.write(piece)
-  })
+export async function writeNewFileOf(path: string, pieces: FileChunks, mode: number): Promise<void> {
+  await writeInPlace(path, { mode, failed: unwritable(path) }, fillWith(storedChunks(path, pieces)))
 }
 
 /**

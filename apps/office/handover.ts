@@ -32,13 +32,14 @@ const FIRST_LINE = utf8(`${DOMAIN}\n`)
 /** Each key encrypts only once. */
 const NONCE = new Uint8Array(12)
 
+const HEX_32 = z.string().regex(/^[\da-f]{64}$/)
 const HEADER = z.object({
-  network: z.string(),
+  network: HEX_32,
   election: z.string(),
   step: z.string(),
   oneTimeKey: z.string(),
   keys: z.record(z.string(), z.string()),
-  sender: z.string(),
+  sender: HEX_32,
   lengths: z.array(z.tuple([z.string(), z.int().min(0)])),
 })
 
@@ -60,6 +61,21 @@ export function isHandover(file: Uint8Array): boolean {
   return equalBytes(file.subarray(0, FIRST_LINE.length), FIRST_LINE)
 }
 
+/** Returns what a file says about itself. Nothing of it is verified until {@link openHandover} succeeds. */
+export function claimsOf(file: Uint8Array): Omit<Handover, 'registrars'> & { readonly sender: Uint8Array } {
+  const { network, election, step, sender } = headerIn(headOf(file))
+  return { networkId: fromHex(network)!, election, step, sender: fromHex(sender)! }
+}
+
+function headOf(file: Uint8Array): Uint8Array {
+  return file.subarray(0, file.indexOf(0x0a, FIRST_LINE.length) + 1)
+}
+
+function headerIn(head: Uint8Array): z.infer<typeof HEADER> {
+  return orDamaged(() => HEADER.parse(JSON.parse(`${Buffer.from(head.subarray(FIRST_LINE.length))}`)))
+}
+
+/** Fails with `file-too-large` if no desk could open the file. */
 export function sealHandover(
   parts: Parts,
   handover: Handover,
@@ -67,6 +83,11 @@ export function sealHandover(
   random: Random = systemRandom,
 ): Uint8Array {
   const { networkId, election, step, registrars } = handover
+  if (Object.values(parts).reduce((sum, part) => sum + part.length, 0) > HANDOVER_BYTES_MAX)
+    throw new OfficeError(
+      'file-too-large',
+      `the files have over ${HANDOVER_BYTES_MAX} bytes; copy the desk's folder`,
+    )
   const key = random(32)
   const secret = random(32)
   const oneTimeKey = toHex(x25519.getPublicKey(secret))
@@ -94,8 +115,8 @@ export function sealHandover(
  */
 export function openHandover(file: Uint8Array, handover: Handover, own: SigningKey): Parts {
   const body = file.subarray(0, -SIGNATURE_BYTES)
-  const head = body.subarray(0, body.indexOf(0x0a, FIRST_LINE.length) + 1)
-  const header = orDamaged(() => HEADER.parse(JSON.parse(`${Buffer.from(head.subarray(FIRST_LINE.length))}`)))
+  const head = headOf(body)
+  const header = headerIn(head)
   const { network, election, step, oneTimeKey } = header
   const wrapped = header.keys[toHex(own.publicKey)]
   const isExpected = network === toHex(handover.networkId) && election === handover.election

@@ -3,6 +3,7 @@
  * the same result repeatedly.
  */
 import { stat } from 'node:fs/promises'
+import { requireUnlocked } from './encryption.ts'
 
 export interface LastRead<T> {
   /**
@@ -13,10 +14,18 @@ export interface LastRead<T> {
   forget(): void
 }
 
+const caches: Pick<LastRead<unknown>, 'forget'>[] = []
+
+/** Clears every cache, so that no decrypted content stays in memory. */
+export function forgetReads(): void {
+  for (const cache of caches) cache.forget()
+}
+
 export function lastRead<T>(): LastRead<T> {
   let last: { readonly version: string; readonly result: Promise<T> } | undefined
-  return {
+  const cache: LastRead<T> = {
     read: async (files, work, options) => {
+      for (const file of files) await requireUnlocked(file)
       const found = await Promise.all(files.map((file) => stat(file).catch(() => undefined)))
       const states = found.map((one) => one && [one.ino, one.size, one.mtimeMs])
       const version = JSON.stringify([files, states, options])
@@ -31,4 +40,6 @@ export function lastRead<T>(): LastRead<T> {
       last = undefined
     },
   }
+  caches.push(cache)
+  return cache
 }

@@ -155,8 +155,8 @@ export const REQUEST_MS: number = 3 * 86_400_000
 /** How long a request to open or close "now" waits. A later signature would not do what the first one meant. */
 export const PROMPT_REQUEST_MS: number = 30 * 60_000
 
-/** Maximum size of the unpacked parts of a handover file: the roll and register of a million voters. */
-export const HANDOVER_BYTES_MAX: number = 512 * 1024 * 1024
+/** Maximum size of the unpacked parts of a handover file: the backup of a million voters' codes. */
+export const HANDOVER_BYTES_MAX: number = 1024 * 1024 * 1024
 
 /** Maximum size of a declaration. Its proof has the votes of a large count, and the records of a whole poll. */
 export const DECLARATION_BYTES_MAX: number = 256 * 1024 * 1024

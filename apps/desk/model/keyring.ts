@@ -1,5 +1,10 @@
-/** Keeps the clerk's keys open for a short time, in memory only. */
+/**
+ * Keeps the clerk's keys open for a short time, in memory only. The codes lock with the registrar's key.
+ * The registers stay open until the clerk locks, because a polling desk needs them all day.
+ */
 import { publicKeyOf } from '../../../core/crypto/index.ts'
+import { deriveFileKey, type SecretKind } from '../../office/encryption.ts'
+import { forgetReads } from '../../office/last-read.ts'
 import type { SigningKey } from '../../office/offices.ts'
 import { KEYS_OPEN_MS } from '../limits.ts'
 import type { DeskFolder } from '../store/folder.ts'
@@ -10,6 +15,8 @@ export class Keyring {
   readonly #openMs: number
   readonly #open = new Map<DeskOffice, { readonly privateKey: Uint8Array; readonly until: number }>()
   readonly #separate: Keyring[] = []
+  readonly #held = new Set<SigningKey>()
+  #registerKey: Uint8Array | undefined
 
   constructor(folder: DeskFolder, openMs: number = KEYS_OPEN_MS) {
     this.#folder = folder
@@ -44,6 +51,23 @@ export class Keyring {
     return this.key(office)
   }
 
+  /** Returns the key of the encrypted files of a kind; undefined if they are locked. */
+  fileKey(kind: SecretKind): Uint8Array | undefined {
+    const open = this.until === undefined ? undefined : this.#open.get('registrar')
+    const [key = open] = this.#held
+    if (key !== undefined) return deriveFileKey(key.privateKey, kind)
+    return kind === 'codes'
+      ? undefined
+      : [this, ...this.#separate].map((one) => one.#registerKey).find(Boolean)
+  }
+
+  /** Keeps the files open until `work` ends, even if the registrar's `key` locks meanwhile. */
+  holding<T>(key: SigningKey, work: () => Promise<T>): Promise<T> {
+    const held = { ...key }
+    this.#held.add(held)
+    return work().finally(() => this.#held.delete(held))
+  }
+
   /** Returns a keyring for one purpose, such as a meeting. It is unlocked apart, but also locks with this one. */
   separate(openMs: number): Keyring {
     this.#separate.push(new Keyring(this.#folder, openMs))
@@ -52,12 +76,15 @@ export class Keyring {
 
   lock(): void {
     this.#open.clear()
+    this.#registerKey = undefined
+    forgetReads()
     for (const keyring of this.#separate) keyring.lock()
   }
 
   async #try(office: DeskOffice, passphrase: string): Promise<void> {
     const privateKey = await openKey(this.#folder, office, passphrase)
     if (privateKey === undefined) return
+    if (office === 'registrar') this.#registerKey = deriveFileKey(privateKey, 'register')
     const until = Date.now() + this.#openMs
     this.#open.set(office, { privateKey, until })
     setTimeout(

@@ -37,6 +37,7 @@ import { publishedPoll, sentGroups } from './groups.ts'
 import { ownRecord, type Published, recordsOf, resolveElection, singleMember } from './members.ts'
 import { paperStatus } from './paper/status.ts'
 import { takenBackTicks } from './paper/unstrike.ts'
+import { safekeepingOf } from './safekeeping/status.ts'
 import { type DeskFiles, familyIn, type Situation } from './tasks/task.ts'
 import { keptRegister } from './voters/kept-register.ts'
 import { settledFiles } from './voters/settled.ts'
@@ -84,11 +85,15 @@ export async function loadElection(
     isTried: await isTried(folder, draft),
     voters: journal.voters?.voters,
     roll: roll && (await rollHash(roll, acceptedRoll)),
-    hasKeptRegister: (await keptRegister(published)) !== undefined,
+    hasKeptRegister:
+      (await keptRegister(published)) !== undefined &&
+      (!journal.isHandedBack || journal.comparedLists?.[acceptedRoll!] !== undefined),
+    safekeeping: await safekeepingOf(desk, published, keyOf('registrar'), settles),
     mails: await mailsSent(folder),
     isPrinted:
-      journal.voters !== undefined &&
-      journal.printed.length >= Math.ceil(journal.voters.voters / LETTERS_IN_FILE_MAX),
+      journal.isDelivered === true ||
+      (journal.voters !== undefined &&
+        journal.printed.length >= Math.ceil(journal.voters.voters / LETTERS_IN_FILE_MAX)),
     isPutAway: papers ? (await placesLeft(folder)).length === 0 : await isPutAway(folder),
     paper: await paperStatus(desk, uuid, recordsOf(published), slowest?.time),
     allowsPaper:

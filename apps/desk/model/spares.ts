@@ -1,9 +1,10 @@
 /** Loads the register of voters from the files that this desk has made or kept. */
-import { join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { equalBytes, fromHex, toHex } from '../../../core/base/index.ts'
 import {
   companionOf,
   type ElectionRecord,
+  isSeriesId,
   isVoterChange,
   madeChanges,
   membershipOf,
@@ -26,8 +27,9 @@ import {
   type VoterChangeRow,
   type VoterRegister,
 } from '../../office/register/codes/voter-register.ts'
-import { type ElectionFolder, keptPath } from '../store/election.ts'
+import { ElectionFolder, keptPath } from '../store/election.ts'
 import { fileIn } from '../store/files.ts'
+import type { DeskFolder } from '../store/folder.ts'
 import { rollHash } from '../store/roll-hash.ts'
 import type { Desk } from './desk.ts'
 import { ownRecord, type Published, recordsOf } from './members.ts'
@@ -43,6 +45,11 @@ export function registerFor({ folder }: Published, record: ElectionRecord): Prom
     record.roll && toHex(record.roll.hash),
     part,
   )
+}
+
+/** Returns the path of the register of all voters, whether this desk has made or kept it. */
+export function wholeRegister({ folder, acceptedRoll }: Published): Promise<string | undefined> {
+  return registerIn(folder, acceptedRoll)
 }
 
 async function registerIn(
@@ -70,7 +77,7 @@ export async function knownRegisters(election: Published, all: string): Promise<
 
 /** Returns this desk's files of the election that the visited one corrects. */
 export async function oldFilesOf(
-  { network }: Pick<Desk, 'network'>,
+  { network, folder: desk }: Pick<Desk, 'network' | 'folder'>,
   election: Published,
   copy: Parameters<typeof keepsCodes>[1] | undefined = ownRecord(election),
 ): Promise<Pick<CopyOptions, 'oldRegister' | 'oldCodes' | 'registerOf'> | undefined> {
@@ -80,9 +87,19 @@ export async function oldFilesOf(
   if (value === undefined) throw new OfficeError('no-peer', `no peer shows election ${corrects}; try again`)
   const oldRegister = await registerFor(election, value.record)
   if (oldRegister === undefined) return undefined
-  const oldCodes = join(oldRegister, '..')
+  const oldCodes = await codesFor(desk, value.record, oldRegister)
   const hasCodes = keepsCodes(value.record, copy!) && (await exists(join(oldCodes, 'credentials.csv')))
   return { oldRegister, registerOf: (paper) => registerFor(election, paper), ...(hasCodes && { oldCodes }) }
+}
+
+/** Returns the directory for the codes of a register. Ballot papers and their copies use those of the series. */
+async function codesFor(desk: DeskFolder, record: ElectionRecord, register: string): Promise<string> {
+  const directory = dirname(register)
+  if (basename(register) !== 'register.csv' || (await exists(join(directory, 'credentials.csv'))))
+    return directory
+  if (membershipOf(record)?.series.kind === 'papers') return dirname(directory)
+  const { codesFrom = '' } = await new ElectionFolder(desk, record.draft.uuid).journal.read()
+  return isSeriesId(codesFrom) ? new ElectionFolder(desk, codesFrom).credentials : directory
 }
 
 /** Whether a copy can keep its original's letters. This desk cannot see whether another one still has the codes. */
@@ -105,7 +122,7 @@ const last = lastRead<VoterRegister>()
 export async function changedRegisterOf(election: Published): Promise<VoterRegister | undefined> {
   const records = [...recordsOf(election), ...(election.papers?.cancelled.map(({ record }) => record) ?? [])]
   if (!records.flatMap(madeChanges).some(({ request }) => isVoterChange(request.change))) return undefined
-  const all = await registerIn(election.folder, election.acceptedRoll)
+  const all = await wholeRegister(election)
   if (all === undefined) {
     last.forget()
     return undefined

@@ -23,6 +23,7 @@ import { evidencePage } from './enrolment/agreement.ts'
 import { exchangedPage } from './enrolment/exchanged.ts'
 import { enrolmentPage, missingPage } from './enrolment/page.ts'
 import { languagePage } from './frame/language.ts'
+import { unlockPage } from './frame/locked.ts'
 import { lockPage } from './frame/unlock.ts'
 import { invitationPage } from './invitation/page.ts'
 import { replyFilePage, replyPage } from './invitation/reply.ts'
@@ -55,6 +56,10 @@ import { resultPage } from './results/result.ts'
 import { totalsPage } from './results/totals.ts'
 import { callsPage } from './return-codes/calls.ts'
 import { returnKeyPage } from './return-codes/key.ts'
+import { saveCodesPage } from './safekeeping/backup.ts'
+import { recoverPage } from './safekeeping/recover.ts'
+import { registerPage } from './safekeeping/register.ts'
+import { restorePage } from './safekeeping/restore.ts'
 import { seriesReportPage } from './series/report.ts'
 import { papersResultPage } from './series/result.ts'
 import { sparesPage } from './spares/page.ts'
@@ -93,6 +98,10 @@ export const PAGES: readonly Page[] = [
   codesPage,
   rollPage,
   comparePage,
+  saveCodesPage,
+  registerPage,
+  restorePage,
+  recoverPage,
   returnKeyPage,
   lettersPage,
   letterTextPage,
@@ -139,6 +148,7 @@ export const PAGES: readonly Page[] = [
   operatorPage,
   closePage,
   lockPage,
+  unlockPage,
   invitationPage,
   replyPage,
   replyFilePage,

@@ -82,6 +82,12 @@ const JOURNAL = z.looseObject({
   replaces: z.string().optional(),
   /** For a corrected copy: whether the maker of its codes has kept none of the old ones. */
   needsLetters: z.boolean().optional(),
+  /** For a corrected copy: whether all its codes have gone out for its original. */
+  isDelivered: z.boolean().optional(),
+  /** Whether the register came back in another registrar's file, and so has the maker's names and addresses. */
+  isHandedBack: z.boolean().optional(),
+  /** The version of the codes that the last backup has. */
+  savedCodes: z.string().optional(),
   /** Whether the maker of the codes has said that people also vote on paper. */
   votingOnPaper: z.boolean().optional(),
   /** The clerk's newest list of voters, if the accepted roll was made from an older list. */
@@ -183,4 +189,9 @@ export async function electionsIn(desk: DeskFolder): Promise<readonly string[]> 
 /** Returns the path at which the register of a roll is kept. */
 export function keptPath({ path }: Pick<ElectionFolder, 'path'>, rollHash: Uint8Array): string {
   return fileIn(path, `register-${toHex(rollHash)}.csv`)
+}
+
+/** Returns the path of a file as the maker of the roll with this hash has sent it. */
+export function receivedPath({ path }: ElectionFolder, rollHash: string, name: string): string {
+  return fileIn(path, `register-received-${rollHash.slice(0, 16)}-${name}`)
 }

@@ -107,13 +107,19 @@ export async function openKey(
 export async function showBackup(folder: DeskFolder, copy: Uint8Array): Promise<DeskOffice | undefined> {
   for (const { office } of await heldOffices(folder)) {
     if (!equalBytes(copy, await readInput(keyPath(folder, office), MAX_KEY_FILE_BYTES))) continue
-    await folder.settings.change((settings) => ({
-      ...settings,
-      backups: { ...settings.backups, [office]: toHex(sha256(copy)) },
-    }))
+    await noteKeyBackup(folder, office)
     return office
   }
   return undefined
+}
+
+/** Records that the clerk has a copy of this office's key. */
+export async function noteKeyBackup(folder: DeskFolder, office: DeskOffice): Promise<void> {
+  const hash = toHex(sha256(await readInput(keyPath(folder, office), MAX_KEY_FILE_BYTES)))
+  await folder.settings.change((settings) => ({
+    ...settings,
+    backups: { ...settings.backups, [office]: hash },
+  }))
 }
 
 /**

@@ -6,14 +6,15 @@
  */
 import { join } from 'node:path'
 import * as z from 'zod'
-import { exists } from '../../../node/home/home.ts'
+import { toHex } from '../../../core/base/index.ts'
+import { rollEntries } from '../../../core/election/index.ts'
+import { lastRead } from '../../office/last-read.ts'
 import { MailBook } from '../../office/output/mail/book.ts'
 import { OAUTH } from '../../office/output/mail/grants.ts'
 import { MAILS_PER_MINUTE } from '../../office/output/mail/limits.ts'
-import { readRecipients } from '../../office/output/mail/recipients.ts'
 import type { MailServer } from '../../office/output/mail/server.ts'
 import { MAILINGS } from '../../office/output/mail/text.ts'
-import { registerIn } from '../../office/register/codes/credentials-file.ts'
+import { readRoll, withoutSpares } from '../../office/register/codes/roll.ts'
 import type { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
 import type { DeskFolder } from './folder.ts'
@@ -74,16 +75,23 @@ export interface MailsSent {
   readonly unreached: number
 }
 
+const last = lastRead<readonly string[]>()
+
+/** Returns the voters' public credentials. Unlike the register, the roll needs no key. */
+function votersOn(roll: string): Promise<readonly string[]> {
+  return last.read([roll], async () =>
+    rollEntries(withoutSpares(await readRoll(roll))).map(({ credential }) => toHex(credential)),
+  )
+}
+
 /** Summarises the sent e-mails for the list of tasks. */
 export async function mailsSent(folder: ElectionFolder): Promise<MailsSent> {
   const record = await bookOf(folder).read()
-  const hasCodes = record.isDone('codes') && (await exists(await registerIn(folder.credentials)))
+  const roll = record.isDone('codes') ? await folder.roll() : undefined
   return {
     hasReplacedLetters:
-      hasCodes &&
-      (await readRecipients(folder.credentials, record.addresses)).every(
-        ({ voter }) => record.stateOf('codes', voter).what === 'handed',
-      ),
+      roll !== undefined &&
+      (await votersOn(roll)).every((voter) => record.stateOf('codes', voter).what === 'handed'),
     isAnnounced: record.isDone('notice') || record.isDone('codes'),
     isReminded: record.isDone('reminder') || record.isDone('absent'),
     isCastTold: record.isDone('cast') && record.unreached === 0,

@@ -1,9 +1,9 @@
 /** A clerk imports a wide list whose headings the desk does not know, in a browser without scripts. */
 import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
-import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { atADesk, PASSPHRASE } from '../../support/desk/desk.ts'
+import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { aDeskDraft } from '../../support/desk/registrar.ts'
 import { aPreparation, aRoll, extend, keyOf, recordOf } from '../../support/ledger/ledger-builders.ts'
 import { requireChromium, startChromium } from '../chromium.ts'
@@ -125,10 +125,7 @@ describe('a list with 40 unknown columns, two titles and a sum', () => {
           })
           const letters = await openTab(page.context(), browser, `letters-file?election=${election}&batch=1`)
           const text = (await letters.innerText('body')).replace(/\s+/g, ' ')
-          const codes = await readFile(
-            join(folder, 'elections', election, 'credentials/credentials.csv'),
-            'utf8',
-          )
+          const codes = await readFile(plainCodes(folder, election, 'credentials.csv'), 'utf8')
           for (const [i, name] of NAMES.entries()) {
             assert.match(codes, new RegExp(`^"${name}",.*,${10 + i},`, 'm'))
             assert.match(text, new RegExp(`${name} Flat ${i + 1} ${i + 1} Quay Road Eastwick ZZ1 2AB`))

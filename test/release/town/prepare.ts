@@ -159,10 +159,10 @@ export async function workAtTheDesk(
     page: addressOf('pages'),
     contact: 'Town hall',
   })
-  const codes = stage.read(`desk/elections/${election}/credentials/credentials.csv`).split(/\r?\n/).slice(1)
+  const { text: letters } = await browser.open(`letters-file?election=${election}&batch=1`)
+  const codes = [...new Set(letters.match(/\b\w{5}-\w{6}-\w{5}-\w{6}\b/g))]
   mkdirSync(stage.path('plain/voters'), { recursive: true })
-  for (const voter of [0, 1] as const)
-    stage.write(letterOf('plain', voter), codes[voter]?.split(',')[1] ?? '')
+  for (const voter of [0, 1] as const) stage.write(letterOf('plain', voter), codes[voter] ?? '')
   return { plain: election, unpublished: await aDraftAtTheDesk(browser, { name: 'unpublished' }) }
 }
 

@@ -83,8 +83,11 @@ export function ask(
   })
 }
 
-/** Opens a desk at the address that it printed. A desk in this process can be `watched`. */
-export async function aBrowser(url: string, watched?: WatchedDesk): Promise<Browser> {
+/**
+ * Opens a desk at the address that it printed. A desk in this process can be `watched`. A browser that `unlocks`
+ * types the passphrase when a page asks only for that.
+ */
+export async function aBrowser(url: string, watched?: WatchedDesk, unlocks = true): Promise<Browser> {
   const watch = new FolderWatch(watched)
   const { host, origin } = new URL(url)
   const opened = await ask(url)
@@ -107,7 +110,11 @@ export async function aBrowser(url: string, watched?: WatchedDesk): Promise<Brow
         await keepPage(page, reply.text, translated)
       }
     }
-    return { ...reply, page }
+    if (!unlocks || reply.status !== 200 || !reply.text.includes('action="unlock"')) return { ...reply, page }
+    const hidden = (name: string): string =>
+      new RegExp(`name="${name}" value="([^"]*)"`).exec(reply.text)?.[1]?.replaceAll('&amp;', '&') ?? ''
+    const next = await post('unlock', { next: hidden('next'), form: hidden('form'), passphrase: PASSPHRASE })
+    return next.page === 'unlock' ? { ...next, page } : next
   }
   const open = async (page: string): Promise<Reply> => {
     const get = (headers = {}): ReturnType<typeof ask> =>
@@ -157,7 +164,7 @@ export interface DeskScene {
   /** Ends the node, as if the network were away. */
   silence(): Promise<void>
   /** Stops the desk and starts it again with the same folder. */
-  restart(): Promise<Browser>
+  restart(options?: { readonly unlocks: boolean }): Promise<Browser>
 }
 
 export interface SceneOptions {
@@ -234,8 +241,8 @@ export function atADesk(
       )
     }
     let desk = await start({ folder })
-    const browse = (): Promise<Browser> =>
-      aBrowser(desk.url, desk.isWorking && { folder, isWorking: desk.isWorking })
+    const browse = (unlocks = true): Promise<Browser> =>
+      aBrowser(desk.url, desk.isWorking && { folder, isWorking: desk.isWorking }, unlocks)
     try {
       await use({
         browser: await browse(),
@@ -243,10 +250,10 @@ export function atADesk(
         folder,
         peer: node.address,
         silence: () => node.stop(),
-        restart: async () => {
+        restart: async (options) => {
           await desk.stop()
           desk = await start({ folder })
-          return browse()
+          return browse(options?.unlocks)
         },
       })
     } finally {

@@ -1,7 +1,6 @@
 /** A desk whose voters have codes and e-mail addresses, with a mail server beside it. */
 
 import { readFile } from 'node:fs/promises'
-import { join } from 'node:path'
 import { unwrap } from '../../../core/base/index.ts'
 import { createBallot, credentialSecret } from '../../../core/election/index.ts'
 import {
@@ -20,6 +19,7 @@ import {
 import { aMailServer, type TestMailServer } from '../office/mail-server.ts'
 import { atADesk, type Browser, type DeskScene, PASSPHRASE } from './desk.ts'
 import { previewList } from './lists.ts'
+import { plainCodes } from './plain-codes.ts'
 
 const DRAFT = aDraft({
   name: 'The bridge',
@@ -57,7 +57,7 @@ export function withMail(
       await makeCodes(scene, list)
       const open = async (...voters: readonly number[]): Promise<Browser> => {
         extend(chain, [], DRAFT.opensAt)
-        const file = join(scene.folder, 'elections', ELECTION, 'credentials/credentials.csv')
+        const file = plainCodes(scene.folder, ELECTION, 'credentials.csv')
         const codes = (await readFile(file, 'utf8')).match(/\w{5}-\w{6}-\w{5}-\w{6}/g) ?? []
         for (const voter of voters) {
           const secret = credentialSecret(ELECTION, codes[voter]!)

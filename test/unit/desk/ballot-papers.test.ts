@@ -19,6 +19,7 @@ import {
 import { atADesk, type Browser, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { beginDraft, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'
+import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { recordOf } from '../../support/ledger/ledger-builders.ts'
 
 const words = ({ text }: { readonly text: string }): string => text.replace(/(<[^>]+>|\s)+/g, ' ')
@@ -107,7 +108,7 @@ describe('several ballot papers at the desk', () => {
       )
       openPapers(scene)
       const folder = join(scene.folder, 'elections', election)
-      await voteOn(scene, join(folder, 'credentials'), 2, 1)
+      await voteOn(scene, plainCodes(scene.folder, election), 2, 1)
       browser = await scene.restart()
       assert.match((await browser.open(`election?election=${election}`)).text, /Next: Print the letters/)
       const settings = formFields((await browser.open(`letters?election=${election}`)).text)

@@ -20,6 +20,7 @@ import { atADesk, type Browser, type DeskScene, PASSPHRASE as passphrase } from 
 import { aDraftAtTheDesk, beginDraft, DRAFT, formFields, WRITTEN } from '../../support/desk/desk-drafts.ts'
 import { wrongFields } from '../../support/desk/draft-editor.ts'
 import { previewList } from '../../support/desk/lists.ts'
+import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
 import { codesIn, LIST, withSpares } from '../../support/desk/spares.ts'
 import {
@@ -63,7 +64,7 @@ async function cosign(
   { folder, peer }: Pick<DeskScene, 'folder' | 'peer'>,
   uuid: string,
   name: string,
-  codes = join(folder, 'elections', uuid, 'credentials'),
+  codes = plainCodes(folder, uuid),
 ): Promise<void> {
   const [key, list] = [join(folder, '..', `${uuid}.key`), join(folder, '..', 'own.csv')]
   await saveOfficeKey(key, privateKeyOf(name), { office: 'registrar', name }, undefined)
@@ -163,17 +164,18 @@ describe('return codes at the desk', () => {
           words(await setLetters(browser, election)),
           /key .* is not sent yet.*Print on both sides/,
         )
-        const codes = join(folder, 'elections', election, 'credentials')
+        const codes = plainCodes(folder, election)
         const stored = (await returnSecretsIn(codes))[0]!
         assert.throws(() => secretOf(stored), { code: 'passphrase-missing' })
         const secret = secretOf(stored, {
           privateKey: privateKeyOf('registrar 2'),
           publicKey: keyOf('registrar 2'),
         })
+        browser = await restart({ unlocks: false })
         const locked = await browser.open(`letters-file?election=${election}&letter=0`)
         assert.match(words(locked), /encrypted with your key/)
         const unlock = (passphrase: string): Promise<Shown> =>
-          browser.send('letters-file', { ...formFields(locked.text), passphrase })
+          browser.send('unlock', { next: locked.page, passphrase })
         assert.match(words(await unlock('x')), /passphrase is wrong/)
         const secrets = codesIn(join(codes, 'credentials.csv')).map((code) =>
           credentialSecret(election, code),
@@ -221,7 +223,11 @@ describe('return codes at the desk', () => {
           /All trustees have answered/,
         )
         await browser.send('destroy', { election, what: 'codes' })
-        assert.deepEqual(readdirSync(codes).sort(), ['mapping.json', 'register.csv', 'roll.json'])
+        assert.deepEqual(readdirSync(join(folder, 'elections', election, 'credentials')).sort(), [
+          'mapping.json',
+          'register.csv',
+          'roll.json',
+        ])
 
         extend(chain, [], draft.opensAt)
         extend(chain, [
@@ -314,9 +320,7 @@ describe('return codes at the desk', () => {
         const browser = await restart()
         assert.doesNotMatch(words(await browser.open(`codes?election=${copy}`)), /keep their codes/)
         await browser.send('codes', { election: copy, passphrase })
-        const codes = [election, copy].flatMap((uuid) =>
-          codesIn(join(folder, 'elections', uuid, 'credentials', 'credentials.csv')),
-        )
+        const codes = [election, copy].flatMap((uuid) => codesIn(plainCodes(folder, uuid, 'credentials.csv')))
         assert.equal(new Set(codes).size, 10)
         await cosign({ folder, peer }, copy, 'registrar 2')
         assert.match(words(await setLetters(await restart(), copy)), /I have printed them/)

@@ -27,7 +27,9 @@ describe("a desk's keyring", () => {
         await keyring.unlock('registrar', PASSPHRASE)
         setHour(0.2)
         assert.ok(await keyring.unlock('registrar', ''))
+        assert.ok(keyring.fileKey('codes'))
         setHour(0.3)
+        assert.deepEqual([keyring.fileKey('codes'), keyring.fileKey('register')?.length], [undefined, 32])
         assert.equal(await keyring.key('registrar'), undefined)
       }),
     ))

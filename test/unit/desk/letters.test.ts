@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { LETTER_TEXT_LENGTH_MAX, SENDER_LENGTH_MAX } from '../../../apps/office/limits.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
+import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { codesIn } from '../../support/desk/spares.ts'
 import { withTownLetters } from '../../support/desk/town-letters.ts'
 import { runCommand } from '../cli/command-line.ts'
@@ -39,7 +40,7 @@ describe('the letters of a town', () => {
         'show.json',
         succeeded(await runCommand(['election', 'show', election, '--json', ...network])),
       )
-      const codes = join(folder, 'elections', election, 'credentials')
+      const codes = plainCodes(folder, election)
       const out = join(codes, 'letters.html')
       const options = Object.entries({ ...SETTINGS, draft, out }).flatMap(([name, value]) => [
         `--${name}`,
@@ -72,7 +73,7 @@ describe('the letters of a town', () => {
       assert.match(await write(text, { before: 'older' }), /changed in another window/)
       assert.doesNotMatch(await write(text), /may not fit/)
       assert.match(await write('', { does: 'reset' }), /# How to vote/)
-      const [code = ''] = codesIn(join(folder, 'elections', election, 'credentials/credentials.csv'))
+      const [code = ''] = codesIn(plainCodes(folder, election, 'credentials.csv'))
       for (const which of ['sample', 'batch']) {
         const file = await browser.open(`letters-file?election=${election}&${which}=1`)
         assert.match(file.text, /&lt;b&gt;Hello&lt;\/b&gt; <bdi>Ada<\/bdi> of <bdi>North/)
@@ -112,10 +113,7 @@ describe('the letters of a town', () => {
       }
       await browser.send('letters', { election, ...SETTINGS })
       assert.equal((await leftAfterDeleting()).length, 2)
-      assert.match(
-        (await browser.send('letters', { election, does: 'printed', batch: '1' })).text,
-        /Delete all voting codes/,
-      )
+      await browser.send('letters', { election, does: 'printed', batch: '1' })
       assert.deepEqual(await leftAfterDeleting(), ['register.csv'])
       assert.match((await browser.open(`letters?election=${election}`)).text, /codes are deleted/)
       assert.match((await browser.open(`all-voters?election=${election}`)).text, /Letter printed \(2\)/)

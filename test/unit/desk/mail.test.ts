@@ -11,6 +11,7 @@ import timers, { setTimeout as wait } from 'node:timers/promises'
 import type { SMTPServerOptions } from 'smtp-server'
 import { ask, type Browser, type Reply } from '../../support/desk/desk.ts'
 import { ELECTION as election, settingsOf, withMail } from '../../support/desk/mail-desk.ts'
+import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { refusal, type TestMailServer } from '../../support/office/mail-server.ts'
 import { withTokenIssuer } from '../../support/office/oauth-mail.ts'
 
@@ -280,7 +281,7 @@ describe('e-mails at the desk', () => {
       await browser.send('mailing', { election, mailing, does: 'reset' })
       assert.match((await sendAll(browser, mailing)).text, /2 voters need a letter.*Dora.*Eve/s)
       const place = join(folder, 'elections', election)
-      const codes = await readFile(join(place, 'credentials/credentials.csv'), 'utf8')
+      const codes = await readFile(plainCodes(folder, election, 'credentials.csv'), 'utf8')
       for (const { to, source } of server.mails.slice(1)) {
         const code = new RegExp(`^[^,]*,([\\w-]+),.*${to}`, 'm').exec(codes)?.[1]
         assert.ok(code !== undefined && source.includes(code) && !example.text.includes(code), to)

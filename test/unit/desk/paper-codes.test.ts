@@ -15,6 +15,7 @@ import { undecidedStrikes } from '../../../core/ledger/index.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
 import { previewList } from '../../support/desk/lists.ts'
+import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { commandsOf, takeOver } from '../../support/desk/registrar.ts'
 import {
   aDraft,
@@ -52,7 +53,7 @@ async function anOpenElection(
   await browser.send('codes', { election, passphrase: PASSPHRASE })
   extend(chain, [...preparation.keys])
   extend(chain, [], DRAFT.opensAt)
-  const codes = await readFile(join(folder, 'elections', election, 'credentials/credentials.csv'), 'utf8')
+  const codes = await readFile(plainCodes(folder, election, 'credentials.csv'), 'utf8')
   return codes.match(/\w{5}-\w{6}-\w{5}-\w{6}/g) ?? []
 }
 

@@ -8,6 +8,7 @@ import { fromHex, toHex, unwrap } from '../../../core/base/index.ts'
 import { createBallot, credentialSecret, publicCredential } from '../../../core/election/index.ts'
 import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
 import { previewList } from '../../support/desk/lists.ts'
+import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
 import {
   aDraft,
@@ -64,7 +65,7 @@ async function anOpenVote({ browser, chain, folder }: DeskScene): Promise<(voter
   } as const
   extend(chain, [signed(chain.networkId, signature, 'registrar 2'), ...preparation.keys])
   extend(chain, [], DRAFT.opensAt)
-  const codes = await readFile(join(folder, 'elections', election, 'credentials/credentials.csv'), 'utf8')
+  const codes = await readFile(plainCodes(folder, election, 'credentials.csv'), 'utf8')
   const all = codes.match(/\w{5}-\w{6}-\w{5}-\w{6}/g) ?? []
   return (voter) => {
     const secret = credentialSecret(election, all[voter]!)
@@ -75,7 +76,7 @@ async function anOpenVote({ browser, chain, folder }: DeskScene): Promise<(voter
 
 /** The public credentials of the voters, in the order of the list. */
 async function credentialsOf({ folder }: DeskScene): Promise<readonly string[]> {
-  const register = await readFile(join(folder, 'elections', election, 'credentials/register.csv'), 'utf8')
+  const register = await readFile(plainCodes(folder, election, 'register.csv'), 'utf8')
   return register.match(/(?<!:)\b[0-9a-f]{64}\b/g) ?? []
 }
 

@@ -1,7 +1,6 @@
 /** Paper is reconciled before the count: at the first registrar's desk, and by the second one's commands. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { toHex } from '../../../core/base/index.ts'
 import { isVoided, provisionsOf, undecidedStrikes } from '../../../core/ledger/index.ts'
 import { succeeded } from '../../support/desk/ballot-papers.ts'
@@ -9,6 +8,7 @@ import { atADesk, type Browser, PASSPHRASE as passphrase, type Reply } from '../
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { aClosedVote, agreeOnTotals, duePages, publishCopy, soon, voted } from '../../support/desk/ending.ts'
 import { visibleHtml } from '../../support/desk/page-rules.ts'
+import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { bringList, strike } from '../../support/desk/registrar.ts'
 import { assertStaleSignsNothing, problemCodes } from '../../support/desk/signing.ts'
 import { signingForm } from '../../support/desk/signing-form.ts'
@@ -41,7 +41,7 @@ function follow(browser: Browser, { text }: Reply, path: string): Promise<Reply>
 }
 
 function fileOf({ folder }: SparesScene, election: string, name: string): string {
-  return join(folder, 'elections', election, 'credentials', name)
+  return plainCodes(folder, election, name)
 }
 
 async function cosignRoll(scene: SparesScene, election: string, ...more: string[]): Promise<CommandRun> {

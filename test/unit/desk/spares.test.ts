@@ -1,7 +1,7 @@
 /** Spare codes at the desk. The other registrar works with commands. */
 
 import { strict as assert } from 'node:assert'
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { namedIn } from '../../../apps/desk/model/paper/copies.ts'
 import { utf8 } from '../../../core/base/index.ts'
@@ -9,6 +9,7 @@ import { succeeded } from '../../support/desk/ballot-papers.ts'
 import { type Browser, PASSPHRASE as passphrase } from '../../support/desk/desk.ts'
 import { formFields } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'
+import { plainCodes } from '../../support/desk/plain-codes.ts'
 import { assertStaleSignsNothing, problemCodes } from '../../support/desk/signing.ts'
 import { codesIn, LIST, withSpares } from '../../support/desk/spares.ts'
 
@@ -38,7 +39,7 @@ describe('spare codes at the desk', () => {
         const register = await save('register.csv', await download('&register=1'))
         succeeded(await scene.cosign(await save('roll.json', await download())))
         scene.open()
-        const code = codesIn(join(scene.folder, 'elections', election, 'credentials', 'credentials.csv'))[0]!
+        const code = codesIn(plainCodes(scene.folder, election, 'credentials.csv'))[0]!
         scene.vote(code)
         const browser = await scene.restart()
         const found = await browser.send('spares', { election, does: 'find', name: 'Ada' })
@@ -67,7 +68,7 @@ describe('spare codes at the desk', () => {
       const { uuid: election, save, path } = scene
       let { browser } = scene
       const codes = (uuid: string, name: string): readonly string[] =>
-        codesIn(join(scene.folder, 'elections', uuid, 'credentials', name))
+        codesIn(plainCodes(scene.folder, uuid, name))
       await bring(browser, election)
       await browser.send('codes', { election, passphrase })
       await save('register.csv', (await browser.open(`roll?election=${election}&register=1`)).bytes)
@@ -138,10 +139,7 @@ describe('spare codes at the desk', () => {
         /old letters stay valid/,
       )
       assert.deepEqual(codes(copy, 'credentials.csv'), codes(election, 'credentials.csv').with(0, spare!))
-      const warning = (uuid: string): RegExp =>
-        new RegExp(`Delete them there, too.*destroy\\?election=${uuid}`, 's')
-      assert.match((await browser.open(`destroy?election=${election}&what=codes`)).text, warning(copy))
-      const made = join(scene.folder, 'elections', copy, 'credentials')
+      const made = plainCodes(scene.folder, copy)
       succeeded(
         await scene.as(
           'registrar 2',
@@ -157,10 +155,19 @@ describe('spare codes at the desk', () => {
       )
       browser = await scene.restart()
       await browser.send('letters', { election: copy, does: 'printed', batch: '1' })
-      assert.match((await browser.send('destroy', { election: copy, what: 'codes' })).text, warning(election))
-      assert.equal(codes(election, 'credentials.csv').length, 5)
+      const holders = (): readonly string[] =>
+        [election, copy].filter((uuid) =>
+          existsSync(join(scene.folder, 'elections', uuid, 'credentials/credentials.csv')),
+        )
+      assert.deepEqual(holders(), [copy])
       await browser.send('destroy', { election, what: 'codes' })
-      assert.match(words(await browser.open(`letters?election=${copy}`)), /codes are deleted(?!.*there, too)/)
+      assert.deepEqual(
+        holders(),
+        [copy],
+        'the page of the cancelled election has deleted codes that can vote',
+      )
+      await browser.send('destroy', { election: copy, what: 'codes' })
+      assert.match(words(await browser.open(`letters?election=${copy}`)), /codes are deleted/)
     }))
 
   it('are compared by a second desk, which joins requests and knows the voters afterwards', () =>

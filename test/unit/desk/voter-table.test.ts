@@ -9,6 +9,7 @@ import { atADesk, PASSPHRASE as passphrase, type Reply } from '../../support/des
 import { aDraftAtTheDesk, formFields } from '../../support/desk/desk-drafts.ts'
 import { previewList } from '../../support/desk/lists.ts'
 import { ELECTION, withMail } from '../../support/desk/mail-desk.ts'
+import { plainCodes } from '../../support/desk/plain-codes.ts'
 
 const LIST = `Name,Member number,E-mail,Street,City
 Ada,11,ada@a.example,Long Road 1,Athens
@@ -76,9 +77,7 @@ describe('the table of all voters', () => {
       const table = `all-voters?election=${election}`
       const before = rowsOf(await early.open(table))
       const browser = await open(0)
-      const voters = (await readRecipients(join(folder, 'elections', election, 'credentials'))).map(
-        ({ voter }) => voter,
-      )
+      const voters = (await readRecipients(plainCodes(folder, election))).map(({ voter }) => voter)
       const book = MailBook.at(join(folder, 'elections', election, 'mail.jsonl'))
       await book.note({ what: 'handed', mailing: 'absent', voter: voters[1]! })
       await book.note({ what: 'refused', mailing: 'absent', voter: voters[2]! })

@@ -9,9 +9,9 @@
 import { cp, mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { equalBytes, fromHex } from '../../../../core/base/index.ts'
-import { createDirectory } from '../../../../node/file-system.ts'
+import { createDirectory, replaceFile } from '../../../../node/file-system.ts'
 import { exists } from '../../../../node/home/home.ts'
-import { readInput, replaceFile } from '../../../office/files.ts'
+import { readInput } from '../../../office/files.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../../office/limits.ts'
 import { codesIn } from '../../../office/register/codes/forget.ts'
 import { readRoll } from '../../../office/register/codes/roll.ts'
@@ -56,6 +56,7 @@ export async function keepRegister(folder: ElectionFolder, counted: Counted, rol
   if (counted.isExchange) {
     const { hash } = await readRoll(rollPath(folder, counted, roll))
     const register = await readInput(registerPath(folder, counted, roll), CREDENTIALS_BYTES_MAX)
+    // It needs no encryption, and so no key, because it follows from the plain evidence.
     return replaceFile(keptPath(folder, hash), register, 0o600)
   }
   // If the election has no exchange, copy the roll and its register into the `credentials` folder. Never

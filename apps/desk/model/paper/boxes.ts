@@ -1,9 +1,15 @@
 /** Follows a voter from the register of all voters to the voter's ballot papers. */
-import type { CertifiedElection } from '../../../../client/index.ts'
+import type { CertifiedElection, Client } from '../../../../client/index.ts'
 import { isVoid } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../../office/error.ts'
 import { type BallotBox, loadVoterRegister } from '../../../office/register/codes/voter-register.ts'
 import type { PapersRegisters, RegisteredPaper } from '../../../office/register/rolls/series/people.ts'
+import {
+  type Participant,
+  participationOnPapers,
+  readParticipation,
+} from '../../../office/register/turnout/participation.ts'
+import type { Reporter } from '../../../office/reporter.ts'
 import type { DeskElection } from '../desk-election.ts'
 import { knownRegisters } from '../spares.ts'
 import { keptRegister } from '../voters/kept-register.ts'
@@ -31,4 +37,15 @@ export async function papersRegisters(election: DeskElection): Promise<PapersReg
 export async function boxesOf(election: DeskElection): Promise<readonly BallotBox[]> {
   if (election.papers === undefined) return election.members.map((read) => ({ read }))
   return (await loadVoterRegister(await papersRegisters(election))).boxes()
+}
+
+/** Says how each voter of this desk's registers has taken part, also on corrected ballot papers. */
+export async function participationIn(
+  client: Client,
+  election: DeskElection,
+  reporter: Reporter,
+): Promise<readonly Participant[]> {
+  if (election.papers) return participationOnPapers(client, await papersRegisters(election), reporter)
+  const register = (await registerOf(election)) ?? (await keptRegister(election)) ?? ''
+  return readParticipation(client, election.uuid, register, reporter)
 }

@@ -47,12 +47,9 @@ export async function registerOf({
   return (await registersIn(folder.credentials))[0]
 }
 
-/**
- * Reads the register's voters, in the order of the list of voters. Undefined if {@link registerOf} finds no
- * register.
- */
+/** Reads the register's voters, in the order of the list of voters. Undefined if this desk has no register. */
 export async function peopleOf(election: DeskElection): Promise<DeskElectorate | undefined> {
-  const register = await registerOf(election)
+  const register = (await registerOf(election)) ?? (await keptRegister(election))
   return peopleIn(election, new Map(register === undefined ? [] : [[election.uuid, register]]))
 }
 

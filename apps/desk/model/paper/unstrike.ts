@@ -7,6 +7,7 @@ import {
   type MadeUnstrike,
   type Unstrike,
 } from '../../../../core/ledger/index.ts'
+import { LockedError } from '../../../office/encryption.ts'
 import { isFailure } from '../../../office/error.ts'
 import type { Session } from '../../../office/offices.ts'
 import type { Approved } from '../../../office/plan.ts'
@@ -111,7 +112,7 @@ export async function takenBackTicks(
     return voters
   } catch (error) {
     // The next page tries again.
-    if (isFailure(error)) return []
+    if (isFailure(error) || (error instanceof LockedError && !settles)) return []
     throw error
   }
 }

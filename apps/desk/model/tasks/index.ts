@@ -13,6 +13,7 @@ import { DURING } from './during.ts'
 import { successor } from './ending.ts'
 import { cast, MAIL_BEFORE, MAIL_DURING } from './mail.ts'
 import { requestTasks } from './requests.ts'
+import { deleteCodes, passRegister, restore, SAFEKEEPING, saveCodes } from './safekeeping.ts'
 import {
   blocked,
   type Rule,
@@ -36,9 +37,16 @@ export type { DeskFiles, Obstacle, Situation, Task, TaskId } from './task.ts'
 /** The tasks that interrupt the course of an election. */
 const URGENT: readonly TaskId[] = ['successor', 'requests', 'finish-move', 'hold', 'too-few']
 /** The tasks that remain if an election has ended without a result, as the roster of each meeting does. */
-const AFTER_THE_END: readonly TaskId[] = ['successor', 'release', 'lot', 'declare-all', 'declaration']
+const AFTER_THE_END: readonly TaskId[] = [
+  'successor',
+  'release',
+  'lot',
+  'declare-all',
+  'declaration',
+  'delete-codes',
+]
 /** The tasks that remain for a registrar whose key is removed. */
-const WITHOUT_KEY: readonly TaskId[] = ['put-away', 'attendance']
+const WITHOUT_KEY: readonly TaskId[] = ['delete-codes', 'put-away', 'attendance']
 
 const meeting: Rule = (situation) => {
   if (situation.acceptedRoll === undefined) return blocked('meeting', 'not-ready')
@@ -50,9 +58,15 @@ const meeting: Rule = (situation) => {
 export function tasksOf(situation: Situation): readonly Task[] {
   const isMeeting = situation.slowest !== undefined && isRoster(situation.slowest.record)
   const parts = {
-    before: [...BEFORE, ...MAIL_BEFORE],
-    during: [successor, requestTasks, ...(isMeeting ? [meeting] : [...DURING, ...MAIL_DURING])],
-    after: [...BEFORE_RESULT, cast, ...AFTER],
+    before: [...BEFORE, saveCodes, ...MAIL_BEFORE],
+    during: [
+      successor,
+      restore,
+      requestTasks,
+      ...(isMeeting ? [meeting] : [...DURING, ...MAIL_DURING]),
+      passRegister,
+    ],
+    after: [...BEFORE_RESULT, cast, deleteCodes, ...AFTER],
   } as const
   return (['before', 'during', 'after'] as const).flatMap((part) =>
     parts[part].flatMap((rule) => rule(situation) ?? []).map((task) => ({ part, ...task })),
@@ -75,10 +89,13 @@ export function dueTasks(situation: Situation, tasks: readonly Task[] = tasksOf(
   const urgent = open
     .filter(({ id }) => URGENT.includes(id) || (id === 'paper' && situation.files.paper?.step))
     .sort((a, b) => timeOf(a) - timeOf(b))
-  const others = open.filter((task) => !urgent.includes(task) && !followUps.includes(task))
+  const aside = open.filter(({ id }) => SAFEKEEPING.includes(id))
+  const others = open.filter((task) => ![...urgent, ...followUps, ...aside].includes(task))
   // The result is incomplete until the totals are signed, so no later step leads.
   const next = others.filter(({ id, state }) => state === 'todo' || id === 'totals').slice(0, 1)
-  return [...new Set([...urgent, ...followUps, ...next, ...others.filter(({ request }) => request)])]
+  return [
+    ...new Set([...urgent, ...followUps, ...next, ...others.filter(({ request }) => request), ...aside]),
+  ]
 }
 
 /** Returns the first task with this id; undefined if this desk has none. */

@@ -18,6 +18,7 @@ import {
 import type { MailsSent } from '../../store/mail.ts'
 import { type Members, recordsOf } from '../members.ts'
 import type { PaperStatus } from '../paper/status.ts'
+import type { Safekeeping } from '../safekeeping/status.ts'
 import type { SpareLetter } from '../spares.ts'
 
 /** A summary of the files that this desk keeps for an election. */
@@ -46,6 +47,7 @@ export interface DeskFiles {
   readonly roll?: string | undefined
   /** Whether this desk has compared the accepted roll with its own list, and still has that register. */
   readonly hasKeptRegister?: boolean
+  readonly safekeeping?: Safekeeping | undefined
   /** The hashes of the other rolls for which this desk keeps codes. */
   readonly codeSets?: readonly string[]
   /** When voting begins according to this desk's draft. */

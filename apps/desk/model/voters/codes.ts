@@ -6,6 +6,8 @@ import { sha256Hex } from '../../../../core/crypto/index.ts'
 import {
   companionOf,
   type ElectionRecord,
+  isRoster,
+  isSeriesId,
   membershipOf,
   memberUuids,
   provisionsOf,
@@ -14,6 +16,7 @@ import { createDirectory } from '../../../../node/file-system.ts'
 import { warn } from '../../../office/message.ts'
 import type { Session } from '../../../office/offices.ts'
 import type { Plan } from '../../../office/plan.ts'
+import { motionsText } from '../../../office/plans/meeting/rolls.ts'
 import { personKey } from '../../../office/reading/voters/directory.ts'
 import { listAtScale, requiredScale } from '../../../office/reading/voters/scale.ts'
 import type { VotersFile } from '../../../office/reading/voters/voters-in.ts'
@@ -25,6 +28,8 @@ import { generatePapers } from '../../../office/register/rolls/series/codes.ts'
 import { REGISTERS_FILE } from '../../../office/register/rolls/series/registers.ts'
 import { ElectionFolder, type StoredList } from '../../store/election.ts'
 import { versionOf } from '../../store/json-file.ts'
+import { mailsSent } from '../../store/mail.ts'
+import { saveMotions } from '../../store/motions.ts'
 import { type Desk, presentSettings } from '../desk.ts'
 import { noteRolls, ownRecord } from '../members.ts'
 import type { DeskElection } from '../situation.ts'
@@ -66,7 +71,16 @@ export function publishedRolls({ members }: DeskElection): readonly Uint8Array[]
 }
 
 /** Makes codes for `voters` unless an interrupted run has made them. Then publishes and signs their rolls. */
-export async function publishCodes(
+export function publishCodes(
+  desk: Desk,
+  election: DeskElection,
+  voters: StoredList,
+  session: Session,
+): Promise<void> {
+  return desk.keyring.holding(session.key, () => publish(desk, election, voters, session))
+}
+
+async function publish(
   desk: Desk,
   election: DeskElection,
   voters: StoredList,
@@ -93,6 +107,10 @@ export async function publishCodes(
       hashes.set(paper, await hashIn(folder.credentials, paper))
     await noteRolls(folder, await hashIn(folder.credentials), hashes)
   }
+  const { record } = election.members[0]!
+  // With this file, a meeting goes on while its codes are locked or deleted.
+  if (isRoster(record))
+    await saveMotions(folder, await motionsText(record, folder.credentials), await hashIn(folder.credentials))
   const file = join(folder.credentials, papers ? REGISTERS_FILE : 'roll.json')
   await signOwnRolls(desk, session, uuid, file, { publishes: true }, publishedRolls(election))
 }
@@ -113,6 +131,7 @@ async function generate(
     election: uuid,
     out,
     listOnly: true,
+    storesCodesOnce: true,
     // A desk's keys are encrypted, except in a practice.
     encryptsWith: trust.genesis.practice ? undefined : key,
     ...(page.length > 0 && { page: page.slice(0, 1) }),
@@ -131,15 +150,25 @@ async function generate(
   const list = await read()
   const { newLetters } = await copyCodes(client, list, { ...options, ...old }, quiet)
   await inheritAddresses(folder, out, list.voters, originals)
-  if (old.oldCodes === undefined) return folder.journal.change((journal) => ({ ...journal, printed: [] }))
+  if (old.oldCodes === undefined)
+    return folder.journal.change((journal) => ({
+      ...journal,
+      printed: [],
+      codesFrom: undefined,
+      isDelivered: undefined,
+    }))
   const names = newLetters.join(', ')
   warn(reporter, ({ spares: t }) => (names === '' ? t.oldLetters : t.newLetters({ names })))
   const codesFrom = await originOf(originals.at(-1)!)
   // The batches that were printed for the cancelled election serve the copy, too.
-  const before = await new ElectionFolder(desk.folder, companionOf(record).corrects!).journal.read()
+  const before = await originals.at(-1)!.journal.read()
+  // The letters of a series are a task of the series.
+  const isDelivered =
+    isSeriesId(codesFrom) || before.isDelivered || (await mailsSent(originals.at(-1)!)).hasReplacedLetters
   return folder.journal.change((journal) => ({
     ...journal,
     codesFrom,
+    isDelivered: names === '' && isDelivered,
     printed: names === '' ? before.printed : [],
   }))
 }
@@ -158,6 +187,6 @@ async function originalsOf(
 }
 
 /** Returns the election or series for which a folder's codes were first made. */
-export async function originOf({ journal, uuid }: ElectionFolder): Promise<string> {
+async function originOf({ journal, uuid }: ElectionFolder): Promise<string> {
   return (await journal.read()).codesFrom ?? uuid
 }

@@ -1,28 +1,24 @@
-/** Passes a roll and its registers to the other registrars, who compare them with their own lists, and sign. */
-import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { utf8 } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import { isRoster } from '../../../../core/ledger/index.ts'
-import { isFailure, OfficeError } from '../../../office/error.ts'
-import { readInput, replaceFile } from '../../../office/files.ts'
+import { readInput } from '../../../office/files.ts'
 import type { Parts } from '../../../office/handover.ts'
 import { REGISTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { warn } from '../../../office/message.ts'
 import type { Session, SigningKey } from '../../../office/offices.ts'
-import { approve } from '../../../office/plan.ts'
-import { MOTIONS_FILE, motionRollsIn, motionsText } from '../../../office/plans/meeting/rolls.ts'
+import { type Approved, coveredBy, type Plan } from '../../../office/plan.ts'
+import { MOTIONS_FILE, motionsText } from '../../../office/plans/meeting/rolls.ts'
 import { planRolls, type RollPlan, signRolls } from '../../../office/plans/rolls/roll-signing.ts'
 import { mayFixRegister } from '../../../office/register/codes/fixed-registers.ts'
-import { REGISTERS_FILE } from '../../../office/register/rolls/series/registers.ts'
 import type { Reporter } from '../../../office/reporter.ts'
 import type { StoredList } from '../../store/election.ts'
-import { fileIn } from '../../store/files.ts'
 import { versionOf } from '../../store/json-file.ts'
 import { keyPath } from '../../store/keys.ts'
-import { saveMotions } from '../../store/motions.ts'
 import type { Desk } from '../desk.ts'
 import { noteRolls } from '../members.ts'
+import { holdsCodes } from '../safekeeping/editions.ts'
+import { keepParts, ON_PAPER, registerParts, withOffered } from '../safekeeping/registers.ts'
 import type { DeskElection } from '../situation.ts'
 import { oldFilesOf } from '../spares.ts'
 import { tasksOf } from '../tasks/index.ts'
@@ -30,28 +26,17 @@ import type { Work } from '../work.ts'
 import { keepRegister, keptRegister, noteComparedList } from './kept-register.ts'
 import { votersOf } from './list.ts'
 
-/** An empty part that says that people also vote on paper. The record does not say so. */
-const ON_PAPER = 'voting-on-paper'
-/** An empty part that says that no old letter is valid in a corrected copy. */
-export const NEW_LETTERS = 'new-letters'
-
-/** Returns the names of the files that the other registrars compare. */
-export function partNames({ papers }: DeskElection): readonly string[] {
-  return papers ? [REGISTERS_FILE] : ['roll.json', 'register.csv']
-}
-
 export function readPart({ folder }: DeskElection, name: string): Promise<Uint8Array> {
   return readInput(join(folder.credentials, name), REGISTERS_BYTES_MAX)
 }
 
-/** Returns all that the maker of the codes passes to the other registrars. */
-export async function partsOf(election: DeskElection): Promise<Parts> {
-  const parts: Record<string, Uint8Array> = {}
-  for (const name of partNames(election)) parts[name] = await readPart(election, name)
+/** Returns all that a desk passes to the other registrars. */
+export async function partsOf(desk: Desk, election: DeskElection): Promise<Parts> {
+  const parts = { ...(await registerParts(desk, election)) }
   if (election.situation.files.allowsPaper) parts[ON_PAPER] = new Uint8Array()
-  if (election.journal.needsLetters) parts[NEW_LETTERS] = new Uint8Array()
   const { record } = election.members[0]!
-  if (isRoster(record)) parts[MOTIONS_FILE] = utf8(await motionsText(record, election.folder.credentials))
+  if (isRoster(record) && !(MOTIONS_FILE in parts) && (await holdsCodes(election)))
+    parts[MOTIONS_FILE] = utf8(await motionsText(record, election.folder.credentials))
   return parts
 }
 
@@ -99,12 +84,9 @@ export async function compareParts(
 ): Promise<void> {
   const { uuid, folder, journal, papers, members } = election
   last.delete(desk.work)
-  const names = partNames(election)
-  const paths = names.map((name) => fileIn(folder.path, `register-offered-${name}`))
   // The registers of ballot papers and exchanges are noted beside the key, and that note is never replaced.
   const isNoted = papers !== undefined || exchangeIn(members[0]!.record.draft.questions) !== undefined
-  try {
-    for (const [i, name] of names.entries()) await replaceFile(paths[i]!, parts[name] ?? '', 0o600)
+  await withOffered(election, parts, async (paths) => {
     const input = {
       ...(await oldFilesOf(desk, election)),
       ...(!papers && { register: paths.slice(1) }),
@@ -123,33 +105,28 @@ export async function compareParts(
     if (!isAccepted) return void last.set(desk.work, compared)
     for (const { message } of plan.problems) warn(reporter, message)
     await keep(election, compared)
-  } catch (error) {
-    // Change the error code, because the desk reports `register-invalid` as damage to one of its own files.
-    if (isFailure(error, 'register-invalid')) throw new OfficeError('register-unfit', error.message, error)
-    throw error
-  } finally {
-    for (const path of paths) await rm(path, { force: true })
-  }
+  })
 }
 
-/** Keeps the registers, and signs the rolls. `shown` is the hash of the plan that the clerk has approved. */
+/** Keeps the registers, and signs the rolls. The `approved` plan names the hash of the comparison's plan. */
 export async function signCompared(
   { work }: Desk,
   election: DeskElection,
   compared: Compared,
-  shown: string,
+  approved: Approved<Plan>,
   session: Session,
 ): Promise<void> {
-  const plan = approve(compared.plan, shown)
+  const plan = coveredBy(approved, compared.plan)
   last.delete(work)
   await keep(election, compared)
   await signRolls(plan, session)
 }
 
 async function keep(
-  { folder, papers }: DeskElection,
+  election: DeskElection,
   { plan: { all, rolls }, list, replaces, parts }: Compared,
 ): Promise<void> {
+  const { folder, papers } = election
   if (papers)
     await noteRolls(
       folder,
@@ -159,16 +136,5 @@ async function keep(
   for (const { roll, people, spares = [] } of new Set([...rolls, all]))
     await keepRegister(folder, roll.hash, [...people, ...spares], replaces)
   await noteComparedList(folder, all.roll.hash, list, replaces)
-  if (!papers) await replaceFile(join(folder.path, 'roll-of-others.json'), parts['roll.json']!)
-  const { record, roll } = rolls[0]!
-  if (isRoster(record) && MOTIONS_FILE in parts) {
-    const motions = new TextDecoder().decode(parts[MOTIONS_FILE])
-    motionRollsIn(motions, record, MOTIONS_FILE, roll)
-    await saveMotions(folder, motions, roll.hash)
-  }
-  await folder.journal.change((journal) => ({
-    ...journal,
-    ...(ON_PAPER in parts && { votingOnPaper: true }),
-    needsLetters: NEW_LETTERS in parts || undefined,
-  }))
+  await keepParts(election, all.roll, parts, replaces)
 }

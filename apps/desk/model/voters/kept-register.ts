@@ -18,6 +18,8 @@ import { type ElectionFolder, keptPath, type StoredList } from '../../store/elec
 import { fileIn } from '../../store/files.ts'
 import type { Published } from '../members.ts'
 
+type KeptLine = Pick<ComparedVoter, 'name' | 'id' | 'email' | 'earlier' | 'credential'>
+
 /**
  * Stores the register of a roll. If one is already stored, it is overwritten only if `replaces` is set.
  * Without `replaces`, the new register is refused if it gives any voter a different credential.
@@ -25,7 +27,7 @@ import type { Published } from '../members.ts'
 export async function keepRegister(
   folder: ElectionFolder,
   rollHash: Uint8Array,
-  voters: readonly ComparedVoter[],
+  voters: readonly KeptLine[],
   replaces = false,
 ): Promise<void> {
   const path = keptPath(folder, rollHash)
@@ -37,7 +39,7 @@ export async function keepRegister(
   await moveDurably(draft, path)
 }
 
-async function requireSame(path: string, voters: readonly ComparedVoter[]): Promise<void> {
+async function requireSame(path: string, voters: readonly KeptLine[]): Promise<void> {
   const find = finderOf(voters)
   const given = new Set(voters.map(({ credential }) => credential))
   const changed = (await readRegister('', path)).filter((kept) => {

@@ -1,6 +1,6 @@
 /** Copies the addresses from a newer list of voters to the voting codes that were made from an older list. */
 import { rm } from 'node:fs/promises'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { moveDurably } from '../../../../node/file-system.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { readBytesAs } from '../../../office/files.ts'
@@ -56,8 +56,8 @@ async function rewrite(
   table: VoterTable,
 ): Promise<Address | undefined> {
   if (!(await exists(from))) return undefined
-  // The name of this temporary file is chosen so that a leftover copy is deleted together with the codes.
-  const draft = `${folder.credentials}.new-addresses.csv`
+  // The name of this temporary file is chosen so that it is encrypted, and deleted with the codes.
+  const draft = `${folder.credentials}.new-${basename(to)}`
   await rm(draft, { force: true })
   const address = await writeMerged(from, table, draft)
   await moveDurably(draft, to)

@@ -48,6 +48,8 @@ export function addressOf(
     if (situation.acceptedRoll) return linkTo('election', { election: request.record.draft.uuid })
     return situation.files.roll && linkTo('codes', { election: uuid })
   }
+  if (id === 'delete-codes')
+    return state === 'todo' ? linkTo('destroy', { election: uuid, what: 'codes' }) : undefined
   const page = state === 'blocked' ? undefined : pageOf(id)
   return page && linkTo(page, { election: uuid })
 }

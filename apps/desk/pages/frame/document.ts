@@ -22,6 +22,7 @@ export interface Layout {
   readonly notices?: readonly DeskNotice[] | undefined
   /** When the keys lock, in milliseconds since 1970. Undefined while they are locked. */
   readonly unlockedUntil?: number | undefined
+  readonly isRegisterOpen?: boolean
   /** The path of the page. */
   readonly path: string
   /** The URL, including its query, to which the browser returns after the clerk changes the language. */
@@ -120,11 +121,14 @@ function backupReminder({ texts, offices, path }: Layout): DeskNotice {
   }
 }
 
-function lockForm({ texts, unlockedUntil, now }: Layout, timeZone?: string): Html | undefined {
-  if (unlockedUntil === undefined) return undefined
-  const time = formatOf({ ...texts, timeZone }).recentTime(unlockedUntil, now)
+function lockForm(
+  { texts, unlockedUntil, isRegisterOpen, now }: Layout,
+  timeZone?: string,
+): Html | undefined {
+  if (unlockedUntil === undefined && !isRegisterOpen) return undefined
+  const time = unlockedUntil && formatOf({ ...texts, timeZone }).recentTime(unlockedUntil, now)
   return postForm('lock', [
-    paragraph(texts.signing.openUntil({ time })),
+    paragraph(time ? texts.signing.openUntil({ time }) : texts.safekeeping.unlock.open),
     button(texts.signing.lock, undefined, 'secondary'),
   ])
 }

@@ -1,8 +1,10 @@
 /** Shows the progress of background work, and its errors and warnings. */
 
+import { LockedError } from '../../../office/encryption.ts'
 import { type Html, html } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
 import type { DeskNotice, PageRequest, Screen } from '../page.ts'
+import { linkTo } from '../page.ts'
 import { attributesOf, heading, linkButton, paragraph, section } from './components.ts'
 import { formatOf } from './format.ts'
 import { problemHtml } from './problem.ts'
@@ -33,6 +35,8 @@ export function workReport({ texts, work, now }: PageRequest, place: string): Ht
   return section({ class: 'mistakes', tabindex: '-1' }, [
     heading(texts.failedAt({ time: formatOf(texts).recentTime(last.since, now) })),
     problemHtml(texts, last.error),
+    last.error instanceof LockedError &&
+      paragraph(linkButton(linkTo('unlock', { next: place }), texts.safekeeping.unlock.title, 'secondary')),
   ])
 }
 

@@ -5,7 +5,9 @@
 
 import { join } from 'node:path'
 import { splitTelephone } from '../../../../client/index.ts'
+import { isSeriesId } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/home.ts'
+import { LockedError } from '../../../office/encryption.ts'
 import { isFailure } from '../../../office/error.ts'
 import { type Html, userText } from '../../../office/html.ts'
 import { LETTERS_IN_FILE_MAX } from '../../../office/limits.ts'
@@ -14,6 +16,7 @@ import { lettersOf } from '../../../office/output/letters/letters.ts'
 import { OWN_COLUMNS } from '../../../office/reading/voters/addresses/address-doubts.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
 import { presentSettings } from '../../model/desk.ts'
+import { holdsCodes } from '../../model/safekeeping/editions.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { changedRegisterOf } from '../../model/spares.ts'
 import { hasDigits, withoutReturnKey } from '../../model/tasks/digits.ts'
@@ -24,7 +27,6 @@ import { contactOf } from '../../store/profile.ts'
 import { electionPage, type Handled, unknownElection } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
 import {
-  actions,
   details,
   heading,
   link,
@@ -38,9 +40,8 @@ import {
   withLink,
 } from '../frame/components.ts'
 import { printable } from '../frame/downloads.ts'
-import { button, electionForm, hidden, hiddenFields } from '../frame/fields.ts'
+import { button, electionForm, hidden } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
-import { unlocked, unlockField } from '../frame/unlock.ts'
 import {
   type FieldErrors,
   linkTo,
@@ -51,7 +52,6 @@ import {
 } from '../page.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { foundHtml, searchFields } from '../voters/search.ts'
-import { sharedCodesHtml } from '../voters/shared-codes.ts'
 import { ELECTION_FILE, lettersIfAny, lettersIn } from './ready.ts'
 import { settingsForm, takeSettings } from './settings.ts'
 import { sampleOf } from './text.ts'
@@ -82,45 +82,10 @@ export const lettersFilePage: Page = electionPage({
       return printable([...lettersOf(ready, { from, upTo, key }, work.reporter, isVoid)].join(''))
     } catch (error) {
       if (!isFailure(error, 'passphrase-missing')) throw error
-      const chosen = selection((name) => query[name])
-      return unlockScreen(request, election, chosen)
+      throw new LockedError(error.message)
     }
   },
-  submit: async (request, election, form) => {
-    const chosen = selection((name) => form.text(name))
-    const opened = await unlocked(request, 'registrar', form)
-    if ('errors' in opened) return unlockScreen(request, election, chosen, opened.errors)
-    return { goTo: linkTo('letters-file', { election: election.uuid, ...chosen }) }
-  },
 })
-
-/** Returns the parameters that say which letters to show. */
-function selection(given: (name: string) => string | undefined): Readonly<Record<string, string>> {
-  const names = ['spares', 'letter', 'batch'].filter((name) => given(name))
-  return Object.fromEntries(names.map((name) => [name, given(name)!]))
-}
-
-/** Asks for the passphrase, because the secret of the check numbers is encrypted with the registrar's key. */
-async function unlockScreen(
-  request: PageRequest,
-  { uuid }: DeskElection,
-  chosen: Readonly<Record<string, string>>,
-  errors: FieldErrors = {},
-): Promise<Screen> {
-  const { texts } = request
-  return {
-    title: texts.elections.tasks.letters,
-    errors,
-    body: [
-      paragraph(texts.digits.letters.locked),
-      electionForm('letters-file', uuid, [
-        hiddenFields(chosen),
-        await unlockField(request, 'registrar', errors),
-        actions(button(texts.continue)),
-      ]),
-    ],
-  }
-}
 
 function rangeOf({ spares, letter, batch }: PageRequest['query'], count: number): readonly [number, number] {
   if (spares !== undefined) return [0, count]
@@ -144,8 +109,9 @@ async function screenOf(
       ...common,
       body: paragraph(task?.obstacle === undefined ? t.ofOthers : texts.elections.obstacles[task.obstacle]),
     }
-  if ((await PLACES.codes.find(folder.path)).length === 0)
-    return { ...common, body: [paragraph(t.deleted), await sharedCodesHtml(request, folder)] }
+  if (journal.codesFrom && isSeriesId(journal.codesFrom) && !(await holdsCodes(election)))
+    return { ...common, body: paragraph(link(linkTo('letters', { election: journal.codesFrom }), t.again)) }
+  if ((await PLACES.codes.find(folder.path)).length === 0) return { ...common, body: paragraph(t.deleted) }
   const settings = await presentSettings(request)
   const draft = await folder.draft.read()
   const published = splitTelephone(election.slowest?.record.draft.description ?? '')
@@ -190,15 +156,6 @@ async function screenOf(
       electionForm('letters', uuid, searchFields(texts, errors)),
       more.found,
       details(t.change, editing, more.sent !== undefined),
-      task.state === 'done' &&
-        !lacksKey &&
-        paragraph(
-          withLink(
-            t.posted,
-            linkTo('destroy', { election: uuid, what: 'codes' }),
-            texts.afterwards.places.codes.destroy,
-          ),
-        ),
     ],
   }
 }

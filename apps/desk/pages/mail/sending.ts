@@ -10,13 +10,10 @@ import { BUSY_FIRST_WAIT_MS, BUSY_WAIT_MS } from '../../../office/output/mail/li
 import { Codes, type Recipient } from '../../../office/output/mail/recipients.ts'
 import { type Ends, sendMailing } from '../../../office/output/mail/send.ts'
 import { type Mailing, type MailText, quotedName, writeMail } from '../../../office/output/mail/text.ts'
-import { registerIn } from '../../../office/register/codes/credentials-file.ts'
-import { participationOnPapers, readParticipation } from '../../../office/register/turnout/participation.ts'
 import type { Reporter } from '../../../office/reporter.ts'
 import { type ElectionMail, isReady, loadMail } from '../../model/mail.ts'
-import { papersRegisters } from '../../model/paper/boxes.ts'
+import { participationIn } from '../../model/paper/boxes.ts'
 import { loadElection } from '../../model/situation.ts'
-import { keptRegister } from '../../model/voters/kept-register.ts'
 import type { Work } from '../../model/work.ts'
 import { bookOf } from '../../store/mail.ts'
 import { actions, block, linkButton, paragraph } from '../frame/components.ts'
@@ -67,6 +64,8 @@ export async function startSending(request: PageRequest, mails: ElectionMail, or
   const controls: Controls = { pause: new AbortController() }
   running.set(work, (running.get(work) ?? new Map<string, Controls>()).set(place, controls))
   const text = await sentTextOf(request, mails, mailing)
+  // The key can lock long before a mailing ends, so the codes are read now.
+  const mailTo = await writerOf(mails, mailing, text)
   await work.begin(place, async (reporter) => {
     const ends = { pause: controls.pause.signal, stop: reporter.signal() }
     let current = mails
@@ -80,7 +79,7 @@ export async function startSending(request: PageRequest, mails: ElectionMail, or
         book,
         recipients,
         isSingle: only !== undefined,
-        mailTo: await writerOf(current, mailing, text),
+        mailTo,
         server: current.server,
         password,
       }
@@ -133,17 +132,13 @@ async function recipientsOf(
   const asked = only === undefined ? recipients : [only]
   // The e-mail `cast` would be false for a voter without a ballot, so even a single one is checked.
   if (mailing !== 'cast' && (mailing !== 'absent' || only !== undefined)) return asked
-  const { uuid, folder, papers } = election
   const { client } = await network!.connection()
+  const people = await participationIn(client, election, reporter)
   if (mailing === 'cast') {
-    const people = papers
-      ? await participationOnPapers(client, await papersRegisters(election), reporter)
-      : await readParticipation(client, uuid, (await keptRegister(election)) ?? '', reporter)
     const voted = withCountedBallots(asked, people, reporter)
     if (voted.length === 0) warn(reporter, (t) => t.cast.none)
     return voted
   }
-  const people = await readParticipation(client, uuid, await registerIn(folder.credentials), reporter)
   const absent = new Set(people.filter(({ way }) => way === 'none').map(({ credential }) => credential))
   return recipients.filter(({ voter }) => absent.has(voter))
 }

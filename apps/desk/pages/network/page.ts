@@ -51,7 +51,10 @@ async function choosing(request: PageRequest, errors: FieldErrors, form?: Form):
       await entranceForm(request),
       heading(texts.practice.real),
       paragraph(withLink(texts.practice.realStory, 'operator', texts.practice.operator.title)),
-      paragraph(linkButton('invitation', texts.practice.invited, 'secondary')),
+      actions(
+        linkButton('invitation', texts.practice.invited, 'secondary'),
+        linkButton('recover', texts.safekeeping.recover.title, 'secondary'),
+      ),
       heading(texts.practice.uninvited),
       fileForm('network', [
         typed('address', 1, { inputmode: 'url' }),

@@ -9,7 +9,8 @@ import { type Html, html, pageHead, userText } from '../../../office/html.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
 import { BASE_STYLE } from '../../../office/output/report/style.ts'
 import { readList } from '../../../office/reading/tables/read.ts'
-import { writeAttendance } from '../../../office/register/turnout/attendance.ts'
+import { saveAttendance } from '../../../office/register/turnout/attendance.ts'
+import { participationIn } from '../../model/paper/boxes.ts'
 import { registerOf } from '../../model/paper/people.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
@@ -208,8 +209,8 @@ async function make(request: PageRequest, election: DeskElection, form: Form): P
   const { voters, voting } = texts
   const words = { name: voters.name, number: voters.id, email: voters.email, way: t.wayColumn, ways: voting }
   await work.begin(place, (reporter) =>
-    makeAttendance(folder, { reason, until }, (out) =>
-      writeAttendance(client, uuid, { register, out }, reporter, words),
+    makeAttendance(folder, { reason, until }, async (out) =>
+      saveAttendance(out, await participationIn(client, election, reporter), words),
     ),
   )
   return { goTo: place }

@@ -37,6 +37,7 @@ import {
 import { button, electionForm, field } from '../frame/fields.ts'
 import { type FieldErrors, linkTo, type PageRequest } from '../page.ts'
 import { callsLink } from '../return-codes/calls.ts'
+import { noRegisterHtml } from '../safekeeping/restore.ts'
 
 /** Maximum number of people that a search shows. */
 export const FOUND_MAX = 20
@@ -56,7 +57,7 @@ export async function helpHtml(
   const t = request.texts.voting
   const { uuid } = election
   if ((await peopleOf(election)) === undefined)
-    return stack([heading(t.help), paragraph(request.texts.noRegister)])
+    return stack([heading(t.help), noRegisterHtml(request, election)])
   return section({ id: 'help', tabindex: '-1' }, [
     heading(t.help),
     paragraph(t.helpStory),

@@ -141,6 +141,7 @@ export async function takeOver(
   const { uuid, folder } = election
   const file = await form.file('file')
   if (file === undefined) return { file: request.texts.noFile }
+  if (election.papers && people.length === 0) return { file: texts.noRegister }
   const opened = isHandover(file.bytes)
     ? await handoverParts(request, election, form, STEP, file.bytes)
     : undefined

@@ -37,7 +37,6 @@ import {
 import type { DeskElection } from '../../model/situation.ts'
 import { logsIn } from '../../model/tasks/enrolment.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
-import { comparingOf } from '../../model/voters/comparison.ts'
 import { type PaperFile, paperFileOf } from '../../store/paper.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { otherListHtml } from '../enrolment/agreement.ts'
@@ -71,6 +70,7 @@ import {
   type PageResponse,
   type Screen,
 } from '../page.ts'
+import { noRegisterHtml } from '../safekeeping/restore.ts'
 import { absentHtml, FOUND_MAX, nameHtml, type SearchResult, searchForm, voterButton } from './look-up.ts'
 import { saveFile, saveHtml, sourceHtml, sourcesHtml, takeOver, takeOverHtml } from './others.ts'
 import { hasNamelessCodes } from './paper-codes.ts'
@@ -253,7 +253,7 @@ async function tickHtml(
     deadline - now < COUNTDOWN_MS && facts([[t.left, left]]),
     await otherListHtml(request, election),
     people === undefined
-      ? await noRegisterHtml(request, election)
+      ? noRegisterHtml(request, election)
       : section({ id: 'tick', tabindex: '-1' }, [
           heading(t.tick),
           searchForm(texts, 'paper#tick', uuid, errors),
@@ -266,16 +266,6 @@ async function tickHtml(
     offersCodes && paragraph(link(linkTo('paper-codes', { election: uuid }), texts.paperCodes.title)),
     !provisionsOf(situation.slowest!.record).reconcile && remark(t.margin({ minutes: MARGIN_MINUTES })),
   ]
-}
-
-/**
- * Says that this desk has no register to check names against. If the clerk can still import a register, links
- * to the page for doing so.
- */
-async function noRegisterHtml({ texts }: PageRequest, election: DeskElection): Promise<Html> {
-  const compare = paragraph(link(linkTo('compare', { election: election.uuid }), texts.compare.keep))
-  const canKeep = (await comparingOf(election)) === 'keep'
-  return stack([paragraph(texts.paper.noRegister), canKeep && compare])
 }
 
 function waitingHtml(
@@ -315,8 +305,10 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
   const does = form.text('does')
   // The search for double votes waits until the clerk has said who voted on paper.
   if (hasCountBegun(record) && (!situation.files.paper?.step || does.startsWith('untick'))) {
-    if (does === 'twice')
-      await request.work.begin(goTo, (reporter) => lookForTwice(request, election, reporter))
+    if (does !== 'twice') return { goTo }
+    // Reading the register asks for the passphrase, which work in the background cannot do.
+    await paperPeopleOf(election)
+    await request.work.begin(goTo, (reporter) => lookForTwice(request, election, reporter))
     return { goTo }
   }
   const { texts } = request

@@ -24,6 +24,7 @@ import { type Content, facts, list, paragraph } from '../frame/components.ts'
 import { electionForm } from '../frame/fields.ts'
 import { type Signing, signingPage } from '../frame/signing.ts'
 import { type FieldErrors, linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { noRegisterHtml } from '../safekeeping/restore.ts'
 import { FOUND_MAX, nameHtml, searchForm, voterButton } from './look-up.ts'
 
 const PATH = 'unstrike'
@@ -113,7 +114,10 @@ async function cosigning(
   const asked = openRequests(election).find((one) => idOf(one) === id)
   const voters = asked && (await votersOfRequest(election, asked))
   if (asked === undefined || voters === undefined)
-    return { title: texts.unstrike.agreed, body: paragraph(asked ? texts.noRegister : texts.plans.gone) }
+    return {
+      title: texts.unstrike.agreed,
+      body: asked ? noRegisterHtml(request, election) : paragraph(texts.plans.gone),
+    }
   const others = (await requestsAbout(election, voters)).filter(({ record }) => record !== asked.record)
   return signing(
     request,

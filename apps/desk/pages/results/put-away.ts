@@ -8,9 +8,11 @@ import { closingOf, type ElectionRecord, isBeforeCount, isVoid } from '../../../
 import { type Html, html } from '../../../office/html.ts'
 import { KEPT, type KeptFile, type KeptId, keptFiles, zippedFiles, zipWith } from '../../model/kept.ts'
 import { ownRecord } from '../../model/members.ts'
+import { foldersToClear, placesLeftIn } from '../../model/safekeeping/deletion.ts'
 import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
 import { letters } from '../../model/tasks/before.ts'
 import { hasDigits, withoutReturnKey } from '../../model/tasks/digits.ts'
+import { findTask } from '../../model/tasks/index.ts'
 import {
   type Afterwards,
   afterwardsFile,
@@ -18,7 +20,6 @@ import {
   contestDay,
   destroyPlace,
   isCurrent,
-  placesLeft,
 } from '../../store/afterwards.ts'
 import type { ElectionFolder } from '../../store/election.ts'
 import type { PlaceId } from '../../store/files.ts'
@@ -49,7 +50,6 @@ import {
   type Screen,
 } from '../page.ts'
 import { paperLinks } from '../series/parts.ts'
-import { sharedCodesHtml } from '../voters/shared-codes.ts'
 import { partiesHtml } from './parties.ts'
 import { recordHtml } from './result.ts'
 import { resultTable } from './tables.ts'
@@ -229,14 +229,15 @@ async function keeping(
 
 async function destroying(
   request: PageRequest,
-  { uuid, folder }: DeskElection,
+  election: DeskElection,
   record: ElectionRecord,
   after: Afterwards,
   errors: FieldErrors,
 ): Promise<Html> {
   const { texts } = request
   const t = texts.afterwards.putAway
-  const left = await placesLeft(folder)
+  const { uuid, folder } = election
+  const left = await placesLeftIn(await foldersToClear(request, election))
   const rows = (Object.keys(PLACES) as readonly PlaceId[]).map(async (id) => {
     const name = texts.afterwards.places[id].name
     const deletedAt = after.destroyed[id]
@@ -252,7 +253,6 @@ async function destroying(
   return stack([
     paragraph(left.length === 0 ? t.nothingLeft : t.destroyStory),
     list(await Promise.all(rows), 'rows'),
-    !left.includes('codes') && (await sharedCodesHtml(request, folder)),
     left.some((id) => PLACES[id].isEvidence) &&
       mayBeContested(record) &&
       electionForm('put-away', uuid, [
@@ -307,7 +307,7 @@ async function asking(request: PageRequest, election: DeskElection, id: PlaceId)
     body: [
       paragraph(place.loss),
       id === 'codes' && hasDigits(election.situation) && paragraph(texts.digits.deletion),
-      id === 'codes' && (await sharedCodesHtml(request, folder)),
+      id === 'codes' && paragraph(texts.safekeeping.backup.remains),
       paragraph(texts.signing.final, { class: 'effect' }),
       electionForm('destroy', uuid, [hidden('what', id), actions(button(place.destroy))]),
     ],
@@ -317,8 +317,8 @@ async function asking(request: PageRequest, election: DeskElection, id: PlaceId)
 async function destroy(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
   const id = placeIn(form.text('what'))
   if (id === undefined) return unknownElection(request)
-  const { uuid, folder, slowest } = election
   if (!mayDelete(election, id)) return asking(request, election, id)
-  await destroyPlace(folder, id, request.now)
-  return { goTo: linkTo(isOver(slowest?.record) ? 'put-away' : 'letters', { election: uuid }) }
+  for (const folder of await foldersToClear(request, election)) await destroyPlace(folder, id, request.now)
+  const isArchiving = id !== 'codes' || findTask(election.situation, 'put-away')?.obstacle === undefined
+  return { goTo: linkTo(isArchiving ? 'put-away' : 'election', { election: election.uuid }) }
 }

@@ -28,6 +28,7 @@ import {
   type Screen,
 } from '../page.ts'
 import { FOUND_MAX } from '../polling/look-up.ts'
+import { noRegisterHtml } from '../safekeeping/restore.ts'
 import { foundText, searchFields } from '../voters/search.ts'
 import { type Cause, signersRegister, takeDecision } from './sign.ts'
 
@@ -71,7 +72,7 @@ async function screenOf(
   if (!recordsOf(election).some((record) => record.roll && maxRemovals(record) > 0))
     return { title, body: paragraph(textOf((all) => all.spares.fixed, texts.tag)) }
   const register = await signersRegister(election)
-  if (register === undefined) return { title, body: paragraph(texts.noRegister) }
+  if (register === undefined) return { title, body: noRegisterHtml(request, election) }
   const rows = register.changes.toReversed().map((row) => {
     const text = textOf(entryText(row), texts.tag)
     const signing = linkTo('spares', { election: uuid, request: row.requests[0]! })

@@ -7,11 +7,12 @@ import { companionOf } from '../../../../core/ledger/index.ts'
 import type { Session } from '../../../office/offices.ts'
 import { replacementProblems } from '../../../office/plans/rolls/maker.ts'
 import { ownRecord } from '../../model/members.ts'
+import { partNames } from '../../model/safekeeping/registers.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { foreignRolls, mayMakeCodes, type Task, tasksOf } from '../../model/tasks/index.ts'
 import { useList } from '../../model/voters/code-sets.ts'
 import { hasCodesFor, planCodes, publishCodes, publishedRolls } from '../../model/voters/codes.ts'
-import { partNames, partsOf, readPart } from '../../model/voters/comparison.ts'
+import { partsOf, readPart } from '../../model/voters/comparison.ts'
 import { digestOf } from '../../model/voters/list.ts'
 import { makerOf } from '../../model/voters/maker.ts'
 import { planFrom } from '../../model/voters/rolls.ts'
@@ -22,6 +23,7 @@ import { type Content, details, link, list, paragraph } from '../frame/component
 import { button, electionForm } from '../frame/fields.ts'
 import { handoverDownload, handoverForm } from '../frame/handover.ts'
 import { type FieldErrors, linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { backupForm } from '../safekeeping/backup.ts'
 import { outcomeHtml, problemsOf, rollSigningPage } from './signing.ts'
 import { tableLinks } from './table.ts'
 
@@ -80,7 +82,9 @@ async function show(
         request,
         election,
         text,
-        hasFile && (await handoverForm(request, election, 'codes', errors)),
+        hasFile
+          ? [await handoverForm(request, election, 'codes', errors), backupForm(request, election)]
+          : isOwn && backupForm(request, election),
       ),
       hasFile && details(request.texts.plainFiles, [paragraph(t.registerStory), list(plain)]),
       takeoverHtml(request, election),
@@ -108,7 +112,7 @@ async function handover(
   form: Form,
 ): Promise<PageResponse | undefined> {
   if (election.situation.files.roll === undefined) return undefined
-  const answer = await handoverDownload(request, election, form, 'roll', await partsOf(election))
+  const answer = await handoverDownload(request, election, form, 'roll', await partsOf(request, election))
   return 'errors' in answer ? show(request, election, answer.errors) : answer
 }
 

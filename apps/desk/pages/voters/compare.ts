@@ -9,16 +9,10 @@ import { type Html, userText } from '../../../office/html.ts'
 import { hashOfPlan } from '../../../office/plan.ts'
 import { standingOf } from '../../../office/plans/rolls/roll-transactions.ts'
 import { PeopleDiffer } from '../../../office/register/codes/compare.ts'
+import { NEW_LETTERS } from '../../model/safekeeping/registers.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { foreignRolls, hasSignedForeign } from '../../model/tasks/index.ts'
-import {
-  comparedIn,
-  compareParts,
-  comparingOf,
-  NEW_LETTERS,
-  partNames,
-  signCompared,
-} from '../../model/voters/comparison.ts'
+import { comparedIn, compareParts, comparingOf, signCompared } from '../../model/voters/comparison.ts'
 import { namesMaker } from '../../model/voters/maker.ts'
 import { planFrom } from '../../model/voters/rolls.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -47,6 +41,7 @@ import {
   type Screen,
 } from '../page.ts'
 import { takeoverHtml } from './codes.ts'
+import { plainFields, plainParts } from './plain-parts.ts'
 import { outcomeHtml, problemsOf, rollSigningPage } from './signing.ts'
 
 export const comparePage: Page = electionPage({ path: 'compare', show, submit })
@@ -89,8 +84,7 @@ async function show(request: PageRequest, election: DeskElection, form?: Form): 
       button: texts.enrolment.signTitle,
       path: 'compare',
       back: [linkTo('compare', { election: election.uuid, file: 'other' }), texts.voters.other],
-      sign: ({ content }, session) =>
-        signCompared(request, election, compared, content.source.rolls, session),
+      sign: (approved, session) => signCompared(request, election, compared, approved, session),
     },
     form,
   )
@@ -116,9 +110,7 @@ async function fileScreen(
   const publisher = rolls.map((one) => situation.nameOf(one.publisher)).join(' / ')
   const place = linkTo('compare', { election: uuid })
   const trust = papers ? undefined : trustHtml(request, place)
-  const plain = partNames(election).map((label) =>
-    field({ name: fieldOf(label), label, type: 'file' }, errors),
-  )
+  const plain = plainFields(election, errors)
   return {
     ...common,
     body: [
@@ -141,10 +133,6 @@ function hasLapsed({ situation, journal, slowest }: DeskElection): boolean {
   if (!namesMaker(situation) || journal.comparedLists === undefined) return false
   const { record } = slowest!
   return record.safeguards!.signatureSteps[seatOf(record, situation.registrar!)]! > 0
-}
-
-function fieldOf(part: string): string {
-  return part === 'roll.json' ? 'roll' : 'register'
 }
 
 /**
@@ -200,14 +188,7 @@ async function partsIn(
   form: Form,
 ): ReturnType<typeof handoverParts> {
   const file = await form.file('file')
-  if (file !== undefined) return handoverParts(request, election, form, 'roll', file.bytes)
-  const parts: Record<string, Uint8Array> = {}
-  const errors: Record<string, string> = {}
-  for (const name of partNames(election)) {
-    const plain = await form.file(fieldOf(name))
-    if (plain === undefined) errors[fieldOf(name)] = request.texts.noFile
-    else parts[name] = plain.bytes
-  }
-  if (Object.keys(parts).length === 0) return { errors: { file: request.texts.noFile } }
-  return Object.keys(errors).length > 0 ? { errors } : { parts }
+  return file
+    ? handoverParts(request, election, form, 'roll', file.bytes)
+    : plainParts(request, election, form)
 }

@@ -5,9 +5,10 @@
  * the credential.
  */
 
-import { join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { ok, type Refusal, type Result, refuse } from '../../../../core/base/index.ts'
 import { isCredential } from '../../../../core/election/index.ts'
+import { seriesIdIn } from '../../../../core/ledger/index.ts'
 import { exists } from '../../../../node/home/home.ts'
 import { readBytesAs } from '../../files.ts'
 import { CREDENTIALS_BYTES_MAX } from '../../limits.ts'
@@ -147,8 +148,10 @@ async function tableIn(directory: string, name: string): Promise<string> {
   return (await exists(workbook)) ? workbook : join(directory, `${name}.csv`)
 }
 
-/** Returns the private codes of the voters and the spares in a directory. */
-export async function allCodesIn(directory: string): Promise<readonly string[]> {
+/** Returns the private codes of the voters and the spares in a directory, or else in that of its series. */
+export async function allCodesIn(given: string): Promise<readonly string[]> {
+  const isShared = seriesIdIn(basename(given)) !== undefined && !(await exists(await credentialsIn(given)))
+  const directory = isShared ? dirname(given) : given
   const spares = join(directory, SPARE_CODES_FILE)
   const paths = [await credentialsIn(directory), ...((await exists(spares)) ? [spares] : [])]
   const lists = await Promise.all(

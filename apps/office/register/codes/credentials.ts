@@ -62,6 +62,8 @@ export interface CredentialsOptions extends VoterFileOptions {
   readonly page?: readonly string[]
   /** Whether to write only the tables, and no separate file for each voter in `voters/`. */
   readonly listOnly?: boolean
+  /** Whether the directories of ballot papers get no copies of the codes. */
+  readonly storesCodesOnce?: boolean
   /** The number of spare codes to make. */
   readonly spares?: number
   /** Whether the election has return codes. Its codes then go out only in printed letters. */
@@ -180,7 +182,8 @@ export async function writeCodeSet(
   if (spares.size === 0)
     return { ...files, roll: await writeRoll(directory, entries, table.isWeighted, scaleOf(table.voters)) }
   const rows = table.voters.slice(first).map(({ name }, i) => [name, made.credentials[first + i]!])
-  await writeTable(join(directory, SPARE_CODES_FILE), ['name', 'credential'], rows, 0o600)
+  if (!options.omitsCodes)
+    await writeTable(join(directory, SPARE_CODES_FILE), ['name', 'credential'], rows, 0o600)
   const sorted = entries.toSorted((a, b) => compareCredentials(a.credential, b.credential))
   const places = sorted.flatMap((entry, place) => (spares.has(entry) ? [place] : []))
   return {
@@ -289,6 +292,7 @@ export async function writeIssued(
     format = 'csv',
     linkOf,
     listOnly = false,
+    omitsCodes = false,
     inReserve,
     election,
     reserve,
@@ -296,6 +300,8 @@ export async function writeIssued(
     /** The uuid of the election or exchange. If omitted, the register gets no seal (see `seal.ts`). */
     readonly election?: string
     readonly reserve?: string | undefined
+    /** Whether the private credentials are left out, because the parent directory has them. */
+    readonly omitsCodes?: boolean
     readonly linkOf?: LinkOf | undefined
     readonly inReserve?: NewCredentials | undefined
   } = {},
@@ -316,20 +322,22 @@ export async function writeIssued(
   }
   const weight = isWeighted ? ['weight'] : []
   const own = ['name', 'credential', ...weight, ...(linkOf ? ['voting link'] : []), ...personalHeadings]
-  const credentialsFile = await write(
-    'credentials',
-    voters.filter(isPerson),
-    // Letters find columns by their headings, so a copied column must not hide one of ours.
-    [...own, ...otherColumns.map((one) => (own.includes(one.toLowerCase()) ? `${one} 2` : one))],
-    (voter, i) => [
-      voter.name,
-      credentials[i]!,
-      ...(isWeighted ? [voter.typedWeight ?? ownVotes(voter)] : []),
-      ...(linkOf ? [linkOf(credentials[i]!)] : []),
-      ...personal(voter),
-      ...(voter.others ?? []),
-    ],
-  )
+  const credentialsFile = omitsCodes
+    ? join(directory, '..', `credentials.${format}`)
+    : await write(
+        'credentials',
+        voters.filter(isPerson),
+        // Letters find columns by their headings, so a copied column must not hide one of ours.
+        [...own, ...otherColumns.map((one) => (own.includes(one.toLowerCase()) ? `${one} 2` : one))],
+        (voter, i) => [
+          voter.name,
+          credentials[i]!,
+          ...(isWeighted ? [voter.typedWeight ?? ownVotes(voter)] : []),
+          ...(linkOf ? [linkOf(credentials[i]!)] : []),
+          ...personal(voter),
+          ...(voter.others ?? []),
+        ],
+      )
   const writeRegister = (name: string, keys: Uint8Array, uuid?: string): Promise<string> => {
     const seal =
       uuid === undefined

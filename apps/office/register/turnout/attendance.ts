@@ -49,11 +49,18 @@ export async function writeAttendance(
   uuid: string,
   { register, out }: AttendanceOptions,
   reporter: Reporter,
-  texts: AttendanceTexts = ENGLISH,
 ): Promise<Attendance> {
   tableFormatOf(out)
   await requireFree(out)
-  const voters = await readParticipation(client, uuid, register, reporter)
+  return saveAttendance(out, await readParticipation(client, uuid, register, reporter))
+}
+
+/** Like {@link writeAttendance}, for voters whose participation is known. */
+export async function saveAttendance(
+  out: string,
+  voters: readonly Participant[],
+  texts: AttendanceTexts = ENGLISH,
+): Promise<Attendance> {
   const { heading, rows } = attendanceTable(voters, texts)
   await writeTable(out, heading, rows, 0o600)
   const count = (wanted: Participant['way']): number => voters.filter(({ way }) => way === wanted).length

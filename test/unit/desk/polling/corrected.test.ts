@@ -21,6 +21,7 @@ import {
 } from '../../../support/desk/ballot-papers.ts'
 import { type Browser, PASSPHRASE as passphrase, type SceneOptions } from '../../../support/desk/desk.ts'
 import { formFields } from '../../../support/desk/desk-drafts.ts'
+import { plainCodes } from '../../../support/desk/plain-codes.ts'
 import { bringList, strike } from '../../../support/desk/registrar.ts'
 import { codesIn, LIST, type SparesScene, withSpares } from '../../../support/desk/spares.ts'
 import { agreeOn, RELEASE } from '../../../support/ledger/endings.ts'
@@ -51,7 +52,7 @@ async function makeCodes(
   await bringList(browser, election, list)
   await browser.send('codes', { election, passphrase })
   await meanwhile?.()
-  const made = (name: string): string => join(scene.folder, 'elections', election, 'credentials', name)
+  const made = (name: string): string => plainCodes(scene.folder, election, name)
   const files =
     election === scene.id ? [made('registers.zip')] : [made('roll.json'), '--register', made('register.csv')]
   const voters = await scene.save('own.csv', list)
@@ -109,10 +110,7 @@ async function see(scene: PapersScene, page: string, election: string): Promise<
 }
 
 function registerOf({ folder, id }: PapersScene, election: string): readonly string[] {
-  return [
-    '--register',
-    join(folder, 'elections', election, 'credentials', election === id ? 'registers.zip' : 'register.csv'),
-  ]
+  return ['--register', plainCodes(folder, election, election === id ? 'registers.zip' : 'register.csv')]
 }
 
 async function change(scene: PapersScene, ...args: readonly string[]): Promise<void> {
@@ -647,10 +645,7 @@ describe('a code that was replaced after the codes of a corrected ballot paper w
       )
       makeKey(scene, copy)
       extend(chain, [], recordOf(chain, copy).draft.opensAt)
-      const secret = credentialSecret(
-        copy,
-        codesIn(join(folder, 'elections', id, 'credentials/credentials.csv'))[3]!,
-      )
+      const secret = credentialSecret(copy, codesIn(plainCodes(folder, id, 'credentials.csv'))[3]!)
       extend(chain, [
         cast(unwrap(createBallot(beleniosOf(chain, copy), secret, [[1, 0]], seededRandom('thief')))),
       ])

@@ -1,7 +1,6 @@
 /** The ticks that a desk keeps, and passes on to other registrars. */
 
 import { strict as assert } from 'node:assert'
-import { join } from 'node:path'
 import { namedIn } from '../../../../apps/desk/model/paper/copies.ts'
 import { isAmong } from '../../../../apps/desk/model/paper/late.ts'
 import {
@@ -26,6 +25,7 @@ import {
 import { type Browser, PASSPHRASE as passphrase } from '../../../support/desk/desk.ts'
 import { formFields } from '../../../support/desk/desk-drafts.ts'
 import { agreeToColumns } from '../../../support/desk/lists.ts'
+import { plainCodes } from '../../../support/desk/plain-codes.ts'
 import { codesIn } from '../../../support/desk/spares.ts'
 import { agreeOn, RELEASE } from '../../../support/ledger/endings.ts'
 import {
@@ -176,7 +176,7 @@ describe('paper voters of several ballot papers', () => {
         ).election
         await makeRoll(scene, copy, 'roll.json')
         openPapers({ ...scene, records: () => [recordOf(chain, copy)] })
-        const code = codesIn(join(scene.folder, 'elections', election, 'credentials/credentials.csv'))[3]!
+        const code = codesIn(plainCodes(scene.folder, election, 'credentials.csv'))[3]!
         const ballot = createBallot(
           beleniosOf(chain, copy),
           credentialSecret(copy, code),

@@ -1,6 +1,5 @@
 /** Strikes that are taken back or carried over, with ballot papers, polls and repeated corrections. */
 import { strict as assert } from 'node:assert'
-import { join } from 'node:path'
 import { namedIn } from '../../../../apps/desk/model/paper/copies.ts'
 import { isoTime } from '../../../../core/base/index.ts'
 import { isVoided } from '../../../../core/ledger/index.ts'
@@ -13,6 +12,7 @@ import {
 } from '../../../support/desk/ballot-papers.ts'
 import { atADesk, PASSPHRASE as passphrase, type Reply } from '../../../support/desk/desk.ts'
 import { agreeOnTotals, paperTotals, soon, voted } from '../../../support/desk/ending.ts'
+import { plainCodes } from '../../../support/desk/plain-codes.ts'
 import { bringList, strike } from '../../../support/desk/registrar.ts'
 import { problemCodes } from '../../../support/desk/signing.ts'
 import { signingForm } from '../../../support/desk/signing-form.ts'
@@ -34,7 +34,7 @@ import {
 const FILE = { paper: true, reconcile: true }
 
 function fileOf({ folder, id }: PapersScene, election: string, name = 'register.csv'): string {
-  return join(folder, 'elections', election, 'credentials', election === id ? 'registers.zip' : name)
+  return plainCodes(folder, election, election === id ? 'registers.zip' : name)
 }
 
 /** Makes the codes at the desk, and signs them by a command. The paper ballots of `original` still count. */

@@ -28,6 +28,7 @@ import {
   PASSPHRASE as passphrase,
 } from '../../../support/desk/desk.ts'
 import { formFields } from '../../../support/desk/desk-drafts.ts'
+import { plainCodes } from '../../../support/desk/plain-codes.ts'
 import { aDeskDraft, bringList, cosign } from '../../../support/desk/registrar.ts'
 import {
   aDraft,
@@ -170,7 +171,7 @@ describe('the codes of the accepted roll: a registrar that has a copy with weigh
         signRollAs(chain, uuid, twin!.rollHash, CHEAT, 'registrar 1')
         await browser.send('codes', { election: uuid, passphrase: PASSPHRASE })
         assert.match((await browser.open(`election?election=${uuid}`)).text, /href="[^"]*letters\?/)
-        const directory = join(folder, 'elections', uuid, 'credentials')
+        const directory = plainCodes(folder, uuid)
         const roll = join(directory, 'roll.json')
         assert.deepEqual(rollEntries(await readRoll(roll)), entries)
         await withChainCommands(chain, async ({ run, write }) => {
@@ -243,13 +244,13 @@ describe('corrected addresses: a registrar that has the roll of an outdated list
         const bring = (list: string): Promise<string> => bringList(browser, election, list)
         const directory = join(folder, 'elections', election, 'credentials')
         const holders = async () => {
-          const read = readCredentials(await readFile(join(directory, 'credentials.csv')))
+          const read = readCredentials(await readFile(plainCodes(folder, election, 'credentials.csv')))
           assert.ok(read.ok)
           return read.value
         }
         const lasting = async () => [
           (await holders()).map(({ name, id, credential }) => [name, id, credential]),
-          await readFile(join(directory, 'register.csv'), 'utf8'),
+          await readFile(plainCodes(folder, election, 'register.csv'), 'utf8'),
         ]
         await bring(OLD + OLD_REST)
         await browser.send('codes', { election, passphrase })
@@ -462,13 +463,12 @@ describe('corrected addresses: a registrar that has the roll of an outdated list
         publishRollAs(chain, election, rollEntries(roll), 'registrar 2', 'registrar 3')
         await browser.send('codes', { election, passphrase })
         const table = tableOf(unwrap(readVoterList(utf8(OLD.replace('c@old.org,Old C', 'c@own.org,Own C')))))
-        const { credentials } = await writeIssued(
-          copy.credentials,
-          table,
-          issueHere({ uuid: copy.uuid, count: 3 }),
-        )
+        await writeIssued(copy.credentials, table, issueHere({ uuid: copy.uuid, count: 3 }))
         await inheritAddresses(copy, copy.credentials, table.voters, [original])
-        assert.match(await readFile(credentials, 'utf8'), /New A.*Old B.*Own C/s)
+        assert.match(
+          await readFile(plainCodes(folder, copy.uuid, 'credentials.csv'), 'utf8'),
+          /New A.*Old B.*Own C/s,
+        )
         assert.deepEqual(
           (await readRecipients(copy.credentials)).map(({ address }) => address),
           ['a@new.org', 'b@old.org', 'c@own.org'],
@@ -488,12 +488,15 @@ describe('corrected addresses: a registrar that has the roll of an outdated list
         const holders = tableOf(
           unwrap(readVoterList(utf8(OLD.replace('3,c@old.org,Old C', '9,c@own.org,Own C')))),
         )
-        const made = await writeIssued(next.credentials, holders, issueHere({ uuid: next.uuid, count: 3 }))
+        await writeIssued(next.credentials, holders, issueHere({ uuid: next.uuid, count: 3 }))
         await inheritAddresses(next, next.credentials, unwrap(readVoterList(utf8(OLD))).voters, [
           original,
           copy,
         ])
-        assert.match(await readFile(made.credentials, 'utf8'), /New A.*New B.*Own C/s)
+        assert.match(
+          await readFile(plainCodes(folder, next.uuid, 'credentials.csv'), 'utf8'),
+          /New A.*New B.*Own C/s,
+        )
         assert.deepEqual(
           (await readRecipients(next.credentials)).map(({ address }) => address),
           ['a@new.org', 'b@new.org', 'c@own.org'],

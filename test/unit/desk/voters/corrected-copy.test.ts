@@ -1,7 +1,6 @@
 /** The voters, addresses and letters that a corrected copy takes from its original. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { ElectionFolder } from '../../../../apps/desk/store/election.ts'
 import { bookOf } from '../../../../apps/desk/store/mail.ts'
 import { readRecipients } from '../../../../apps/office/output/mail/recipients.ts'
@@ -10,11 +9,12 @@ import { type DeskScene, PASSPHRASE as passphrase } from '../../../support/desk/
 import { dayIn } from '../../../support/desk/desk-drafts.ts'
 import { saveStep } from '../../../support/desk/draft-editor.ts'
 import { visibleHtml } from '../../../support/desk/page-rules.ts'
+import { plainCodes } from '../../../support/desk/plain-codes.ts'
 import { bringList } from '../../../support/desk/registrar.ts'
 import { LIST, type SparesScene, withSpares } from '../../../support/desk/spares.ts'
 
 const file = (s: DeskScene, uuid: string, name = 'credentials.csv'): string =>
-  join(s.folder, 'elections', uuid, 'credentials', name)
+  plainCodes(s.folder, uuid, name)
 
 async function accepted(s: SparesScene, list = LIST): Promise<void> {
   await bringList(s.browser, s.uuid, list)

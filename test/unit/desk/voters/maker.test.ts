@@ -9,6 +9,7 @@ import { atADesk, type DeskScene, PASSPHRASE as passphrase } from '../../../supp
 import { dayIn } from '../../../support/desk/desk-drafts.ts'
 import { anEditor, editorOf, saveStep, wrongFields } from '../../../support/desk/draft-editor.ts'
 import { previewList } from '../../../support/desk/lists.ts'
+import { plainCodes } from '../../../support/desk/plain-codes.ts'
 import { aDeskDraft, bringList, SECOND, seenIn } from '../../../support/desk/registrar.ts'
 import { problemCodes } from '../../../support/desk/signing.ts'
 import { codesIn, LIST as WEIGHTED_LIST, withSpares } from '../../../support/desk/spares.ts'
@@ -26,7 +27,7 @@ async function prepare({ chain, browser }: DeskScene): Promise<void> {
 }
 
 const codesFile = ({ folder }: DeskScene, uuid: string, name: string): string =>
-  join(folder, 'elections', uuid, 'credentials', name)
+  plainCodes(folder, uuid, name)
 
 describe('desks with a named maker', () => {
   it('drop the maker when the clerk chooses log-ins', () =>

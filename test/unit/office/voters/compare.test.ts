@@ -18,6 +18,7 @@ import {
 import type { Exchange } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, undecidedStrikes } from '../../../../core/ledger/index.ts'
 import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../../support/desk/desk.ts'
+import { plainCodes } from '../../../support/desk/plain-codes.ts'
 import {
   aDeskDraft,
   bringList,
@@ -219,10 +220,7 @@ describe('the comparison of people: the desk of a second registrar', () => {
       assert.match(tasks.text, /voting code<\/span> <span[^>]*>Done/)
       const register = await browser.open(`roll?election=${election}&register=1`)
       assert.match(register.text, /Dora,[0-9a-f]{64}/)
-      const codes = await readFile(
-        join(scene.folder, 'elections', election, 'credentials/credentials.csv'),
-        'utf8',
-      )
+      const codes = await readFile(plainCodes(scene.folder, election, 'credentials.csv'), 'utf8')
       assert.match(codes, /Dora/)
     }, SECOND))
 })

@@ -6,7 +6,7 @@
 import { createHmac } from 'node:crypto'
 import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
-import { toHex } from '../../../../../core/base/index.ts'
+import { toHex, unicodeJson } from '../../../../../core/base/index.ts'
 import { type ElectionRecord, issueOf, madeChanges, seriesIdIn } from '../../../../../core/ledger/index.ts'
 import { exists } from '../../../../../node/home/home.ts'
 import { OfficeError } from '../../../error.ts'
@@ -86,6 +86,13 @@ export async function notedPeople(
 export async function notePerson({ all, origin = all }: Registers, { name, id = '' }: Person): Promise<void> {
   const others = (await notesIn(dirname(origin))).filter((one) => personKey(one) !== personKey({ name, id }))
   await replaceFile(join(dirname(origin), ADDED_FILE), JSON.stringify([...others, { name, id }]), 0o600)
+}
+
+/** Adds the people in another copy of the notes. A damaged copy adds none, because they can be typed again. */
+export async function mergeNotes(directory: string, copy: Uint8Array): Promise<void> {
+  const all = [...(NOTES.safeParse(unicodeJson(copy)).data ?? []), ...(await notesIn(directory))]
+  const text = JSON.stringify([...new Map(all.map((one) => [personKey(one), one])).values()])
+  if (Buffer.byteLength(text) <= VOTERS_BYTES_MAX) await replaceFile(join(directory, ADDED_FILE), text, 0o600)
 }
 
 /** An added voter, with the spare's credential in the register of all voters. */

@@ -59,6 +59,7 @@ export async function generatePapers(
       ...writing,
       election,
       listOnly: true,
+      omitsCodes: options.storesCodesOnce === true,
     })
     files.set(election, { roll, register })
     warnOfWeights(voters, reporter)

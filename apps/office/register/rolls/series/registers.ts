@@ -3,12 +3,12 @@
  * registrars. It has `roll.json` and the register of the series and of each paper, in a folder for each uuid.
  */
 
-import { createReadStream } from 'node:fs'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
 import { unzipSync } from 'fflate'
 import { memberUuids } from '../../../../../core/ledger/index.ts'
+import { encryptLike, storedChunks } from '../../../encryption.ts'
 import { OfficeError } from '../../../error.ts'
 import { readInput, unwritable, writeNewFileOf } from '../../../files.ts'
 import { REGISTERS_BYTES_MAX } from '../../../limits.ts'
@@ -30,7 +30,10 @@ export async function packRegisters(path: string, files: SeriesFiles): Promise<v
   function* parts(): Parameters<typeof zipOf>[0] {
     for (const [uuid, { roll, register }] of files)
       for (const file of [roll, register])
-        yield { name: `${uuid}/${basename(file)}`, content: createReadStream(file) }
+        yield { name: `${uuid}/${basename(file)}`, content: contentOf(file) }
+  }
+  async function* contentOf(file: string): AsyncGenerator<Uint8Array> {
+    yield await readInput(file, REGISTERS_BYTES_MAX)
   }
   await writeNewFileOf(path, zipOf(parts()), 0o600)
 }
@@ -53,9 +56,12 @@ export async function withRegisters<T>(
           `Give the file ${REGISTERS_FILE} as it was made with their codes`,
       )
     const file = join(directory, `${uuid}-${name}`)
-    await writeFile(file, parts[`${uuid}/${name}`]!, { mode: 0o600 }).catch(unwritable(file))
+    await writeFile(file, storedChunks(file, [parts[`${uuid}/${name}`]!]), { mode: 0o600 }).catch(
+      unwritable(file),
+    )
     return file
   }
+  const release = encryptLike(path, directory)
   try {
     const files = new Map<string, RollFiles>()
     for (const uuid of [id, ...memberUuids(id, series)])
@@ -65,6 +71,7 @@ export async function withRegisters<T>(
       })
     return await use(files)
   } finally {
+    release()
     await rm(directory, { recursive: true, force: true })
   }
 }

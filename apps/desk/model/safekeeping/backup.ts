@@ -1,0 +1,143 @@
+/**
+ * Saves a vote's folders as one hand-over file from the registrar to itself, and restores them. Its parts are
+ * named `UUID/PATH`. Only this file has the codes, because nobody could delete them from a file that was sent.
+ */
+
+import { readdir } from 'node:fs/promises'
+import { basename, dirname, join } from 'node:path'
+import { toHex } from '../../../../core/base/index.ts'
+import { isUuid } from '../../../../core/election/index.ts'
+import { exists } from '../../../../node/home/home.ts'
+import { OfficeError } from '../../../office/error.ts'
+import { makePrivateDirectory, readInput, replaceFile } from '../../../office/files.ts'
+import { type Parts, sealHandover } from '../../../office/handover.ts'
+import { HANDOVER_BYTES_MAX } from '../../../office/limits.ts'
+import type { SigningKey } from '../../../office/offices.ts'
+import { RETURN_SECRET_FILE } from '../../../office/register/codes/credentials-file.ts'
+import { deletePrivate } from '../../../office/register/codes/forget.ts'
+import { isRollOf } from '../../../office/register/codes/roll-forms.ts'
+import { mergeNotes } from '../../../office/register/codes/spares/added.ts'
+import { ADDED_FILE, SPARE_CODES_FILE } from '../../../office/register/codes/spares/lines.ts'
+import { ElectionFolder } from '../../store/election.ts'
+import { groupOfFile } from '../../store/files.ts'
+import type { Desk } from '../desk.ts'
+import { type Published, recordsOf, resolveElection, voteUuids } from '../members.ts'
+import { settleCodes } from '../voters/code-sets.ts'
+import { addedIn, editionsOf, madeRoll, needsCodes } from './editions.ts'
+import { networkParts } from './network-parts.ts'
+import { codesVersion } from './status.ts'
+
+export const BACKUP_STEP = 'backup'
+
+/** Unfinished and unused files, those that a recount makes again, and the list with its own day of deletion. */
+const LEFT_OUT =
+  /^(?:credentials\.|register-(?:offered|new)|election\.(?!json)|who-voted|attendance|afterwards)|\.html$/
+/** Files that go with a roll. The desk's own ones replace those that came back from another registrar. */
+const OF_ROLL = /^(?:journal\.json|rolls\.json|voters-|register-)/
+const CODES: readonly string[] = ['credentials.csv', SPARE_CODES_FILE, RETURN_SECRET_FILE]
+/** These say that a folder is restored, so they are written last. */
+const LAST: readonly string[] = ['journal.json', 'credentials/roll.json']
+
+/** Returns the backup, and notes that the codes are saved. */
+export async function makeBackup(desk: Desk, election: Published, key: SigningKey): Promise<Uint8Array> {
+  for (const { folder, acceptedRoll } of await editionsOf(desk, election))
+    if (acceptedRoll) await settleCodes(new ElectionFolder(desk.folder, folder.uuid), acceptedRoll)
+  const editions = await editionsOf(desk, election)
+  const ids = await Promise.all(editions.map((one) => voteUuids(desk.network!, one)))
+  const parts = { ...(await networkParts(desk)) }
+  for (const id of new Set(ids.flat())) {
+    const { path } = new ElectionFolder(desk.folder, id)
+    for (const name of (await filesBelow(path)).filter(isBackedUp))
+      parts[`${id}/${name}`] = await readInput(join(path, name), HANDOVER_BYTES_MAX)
+  }
+  const { networkId } = desk.network!.trust
+  const file = sealHandover(
+    parts,
+    { networkId, election: election.voteId, step: BACKUP_STEP, registrars: [key.publicKey] },
+    key,
+  )
+  for (const edition of editions) await noteSaved(edition)
+  return file
+}
+
+async function noteSaved(edition: Published): Promise<void> {
+  const savedCodes = await codesVersion(edition)
+  if (savedCodes) await edition.folder.journal.change((journal) => ({ ...journal, savedCodes }))
+}
+
+/** Lists the files below a directory, with `/` between the parts of their paths. */
+export async function filesBelow(directory: string): Promise<readonly string[]> {
+  const files: string[] = []
+  for (const entry of (await exists(directory)) ? await readdir(directory, { withFileTypes: true }) : []) {
+    const { name } = entry
+    if (entry.isDirectory())
+      files.push(...(await filesBelow(join(directory, name))).map((one) => `${name}/${one}`))
+    else if (!name.startsWith('.')) files.push(name)
+  }
+  return files
+}
+
+function isBackedUp(name: string): boolean {
+  const steps = name.split('/')
+  return (
+    steps.every((step) => /^[^.\\:][^\\:]*$/.test(step)) && !!groupOfFile(steps[0]!) && !LEFT_OUT.test(name)
+  )
+}
+
+/** Adds a backup's files to the desk. Newer work stays, and codes come back only while they can vote. */
+export async function restoreBackup(desk: Desk, election: Published, parts: Parts): Promise<void> {
+  const takesCodes = needsCodes(await editionsOf(desk, election))
+  for (const id of new Set(
+    Object.keys(parts)
+      .map((name) => name.split('/')[0]!)
+      .filter(isUuid),
+  )) {
+    const files = Object.entries(parts)
+      .filter(([name]) => name.startsWith(`${id}/`))
+      .map(([name, bytes]) => [name.slice(id.length + 1), bytes] as const)
+      .filter(([name]) => isBackedUp(name) && (takesCodes || !CODES.includes(basename(name))))
+      .sort(([a], [b]) => LAST.indexOf(a) - LAST.indexOf(b))
+    await restoreFolder(desk, new ElectionFolder(desk.folder, id), new Map(files))
+  }
+}
+
+async function restoreFolder(
+  { network }: Desk,
+  folder: ElectionFolder,
+  files: ReadonlyMap<string, Uint8Array>,
+): Promise<void> {
+  const edition = await resolveElection(network!, folder)
+  if (edition.members.length === 0 || edition.reading.problem)
+    throw new OfficeError('no-peer', `no peer shows election ${folder.uuid}; try again`)
+  if (isOutdated(edition, files)) {
+    // A copy's earlier codes do not spoil those of its original.
+    if (folder.uuid !== edition.voteId) return
+    throw new OfficeError('register-unsigned', 'this backup has codes that were replaced; take a later one')
+  }
+  const { comparedLists, isHandedBack } = await folder.journal.read()
+  const hasCompared = !isHandedBack && edition.rolls.some(({ hash }) => comparedLists?.[hash])
+  const isLost = !hasCompared && (await madeRoll(edition)) === undefined
+  // The network has no roll of the codes that lie here.
+  if (isLost && files.has('credentials/roll.json')) await deletePrivate([folder.credentials])
+  const added = await addedIn(edition)
+  for (const [name, bytes] of files) {
+    const path = join(folder.path, name)
+    await makePrivateDirectory(dirname(path))
+    if (basename(name) === ADDED_FILE) await mergeNotes(dirname(path), bytes)
+    else if ((isLost && OF_ROLL.test(name)) || !(await exists(path))) await replaceFile(path, bytes, 0o600)
+  }
+  if (isLost) await noteSaved(await resolveElection(network!, folder))
+  if (added && (await folder.roll())) await mergeNotes(folder.credentials, added)
+}
+
+/** Whether the files have the codes of a roll that this registrar has replaced since. */
+function isOutdated(edition: Published, files: ReadonlyMap<string, Uint8Array>): boolean {
+  return recordsOf(edition).some(({ draft, roll, rolls }) => {
+    const made = files.get(edition.papers ? `credentials/${draft.uuid}/roll.json` : 'credentials/roll.json')
+    const hashes = (roll ? [roll] : rolls).map(({ hash }) => toHex(hash))
+    if (made === undefined || hashes.length === 0) return false
+    return !hashes.some(
+      (hash) => files.has(`register-${hash}.csv`) || isRollOf(new TextDecoder().decode(made), hash),
+    )
+  })
+}

@@ -1,0 +1,43 @@
+/** Carries the desk's network in a hand-over file, so that the file can restore an empty desk. */
+import * as z from 'zod'
+import { checkpointFile, parseCheckpoint, type Trust } from '../../../../client/index.ts'
+import { unicodeJson, utf8 } from '../../../../core/base/index.ts'
+import { networkIdOf, parseGenesis } from '../../../../core/ledger/index.ts'
+import { orFail } from '../../../office/error.ts'
+import { readInput } from '../../../office/files.ts'
+import type { Parts } from '../../../office/handover.ts'
+import { GENESIS_BYTES_MAX } from '../../../office/limits.ts'
+import { type Desk, presentSettings } from '../desk.ts'
+
+const [GENESIS, CHECKPOINT, SETTINGS] = ['genesis.json', 'checkpoint.json', 'desk.json']
+const ADDRESSES = z.object({
+  peers: z.array(z.string()),
+  page: z.array(z.string()),
+  followed: z.array(z.string()).optional(),
+  contact: z.string(),
+})
+
+export interface CarriedNetwork {
+  readonly genesis: Uint8Array
+  readonly trust: Trust
+  readonly settings: z.infer<typeof ADDRESSES>
+}
+
+export async function networkParts(desk: Desk): Promise<Parts> {
+  const { networkId, checkpoint } = desk.network!.trust
+  return {
+    [GENESIS]: await readInput(desk.folder.genesisPath, GENESIS_BYTES_MAX),
+    [SETTINGS]: utf8(JSON.stringify(ADDRESSES.parse(await presentSettings(desk)))),
+    ...(checkpoint && { [CHECKPOINT]: checkpointFile(networkId, checkpoint) }),
+  }
+}
+
+/** Returns the network that the file's sender names; undefined if an older desk has made the file. */
+export function networkIn(parts: Parts): CarriedNetwork | undefined {
+  const { [GENESIS]: genesis, [CHECKPOINT]: changes, [SETTINGS]: addresses } = parts
+  const settings = addresses && ADDRESSES.safeParse(unicodeJson(addresses)).data
+  if (genesis === undefined || settings === undefined) return undefined
+  const founding = { genesis: orFail(parseGenesis(genesis)), networkId: networkIdOf(genesis) }
+  const checkpoint = changes && orFail(parseCheckpoint(changes, founding))
+  return { genesis, settings, trust: { ...founding, ...(checkpoint && { checkpoint }) } }
+}

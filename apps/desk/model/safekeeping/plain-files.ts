@@ -1,0 +1,36 @@
+/** Gives the commands a vote's files without encryption, as a zip with a directory for each edition. */
+
+import { join } from 'node:path'
+import { readInput } from '../../../office/files.ts'
+import { REGISTERS_BYTES_MAX } from '../../../office/limits.ts'
+import { ADDED_FILE } from '../../../office/register/codes/spares/lines.ts'
+import { type ZippedFile, zipOf } from '../../../office/zip.ts'
+import { PLACES } from '../../store/places.ts'
+import type { Desk } from '../desk.ts'
+import type { Published } from '../members.ts'
+import { filesBelow } from './backup.ts'
+import { addedIn, editionsOf, madeRoll } from './editions.ts'
+import { makersFiles } from './registers.ts'
+
+export async function plainZip(
+  desk: Desk,
+  election: Published,
+  withCodes: boolean,
+): Promise<AsyncIterable<Uint8Array>> {
+  const files: ZippedFile[] = []
+  for (const edition of await editionsOf(desk, election)) {
+    const { uuid, path, credentials } = edition.folder
+    const made = (await madeRoll(edition)) ? await filesBelow(credentials) : []
+    const codes = withCodes ? [] : await PLACES.codes.find(path)
+    const paths = new Map([
+      ...(await makersFiles(edition)),
+      ...made.map((name) => [name, join(credentials, name)] as const),
+    ])
+    for (const [name, file] of paths)
+      if (name !== ADDED_FILE && !codes.some((one) => file.startsWith(one)))
+        files.push({ name: `${uuid}/${name}`, content: [await readInput(file, REGISTERS_BYTES_MAX)] })
+    const added = await addedIn(edition)
+    if (added) files.push({ name: `${uuid}/${ADDED_FILE}`, content: [added] })
+  }
+  return zipOf(files)
+}

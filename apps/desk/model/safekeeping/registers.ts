@@ -1,0 +1,192 @@
+/**
+ * Passes a vote's rolls and registers on as their maker wrote them, and takes them back without a list of voters.
+ * The files of the edition that a hand-over file names have their own names, as older desks expect. Those of the
+ * other editions are named `UUID/NAME`.
+ */
+
+import { dirname, join } from 'node:path'
+import { equalBytes, fromHex, toHex } from '../../../../core/base/index.ts'
+import { type ElectionRecord, isRoster } from '../../../../core/ledger/index.ts'
+import { exists } from '../../../../node/home/home.ts'
+import { isFailure, OfficeError } from '../../../office/error.ts'
+import { makePrivateDirectory, readInput, replaceFile } from '../../../office/files.ts'
+import type { Parts } from '../../../office/handover.ts'
+import { REGISTERS_BYTES_MAX } from '../../../office/limits.ts'
+import { MOTIONS_FILE, motionRollsIn } from '../../../office/plans/meeting/rolls.ts'
+import {
+  type AcceptedRegister,
+  checkAcceptedRegister,
+  checkJointRegister,
+} from '../../../office/plans/rolls/accepted.ts'
+import { deletePrivate } from '../../../office/register/codes/forget.ts'
+import type { RollFile } from '../../../office/register/codes/roll.ts'
+import { mergeNotes } from '../../../office/register/codes/spares/added.ts'
+import { ADDED_FILE } from '../../../office/register/codes/spares/lines.ts'
+import {
+  REGISTERS_FILE,
+  type RollFiles,
+  withRegisters,
+} from '../../../office/register/rolls/series/registers.ts'
+import { receivedPath } from '../../store/election.ts'
+import { fileIn } from '../../store/files.ts'
+import { findMotions, saveMotions } from '../../store/motions.ts'
+import type { Desk } from '../desk.ts'
+import { noteRolls, originalsOf, ownRecord, type Published, recordsOf } from '../members.ts'
+import { wholeRegister } from '../spares.ts'
+import { keepRegister } from '../voters/kept-register.ts'
+import { addedIn, editionsOf, madeRoll } from './editions.ts'
+import { networkParts } from './network-parts.ts'
+
+/** Returns the names of the files that the other registrars compare. */
+export function partNames({ papers }: Published): readonly string[] {
+  return papers ? [REGISTERS_FILE] : ['roll.json', 'register.csv']
+}
+
+/** Returns the paths of the maker's files by their names; none unless this desk has them all. */
+export async function makersFiles(edition: Published): Promise<ReadonlyMap<string, string>> {
+  const { folder, acceptedRoll } = edition
+  const isOwn = acceptedRoll === undefined || (await madeRoll(edition)) !== undefined
+  const pathOf = (name: string): string =>
+    isOwn ? join(folder.credentials, name) : receivedPath(folder, acceptedRoll, name)
+  const found = await Promise.all(partNames(edition).map((name) => exists(pathOf(name))))
+  return new Map(found.includes(false) ? [] : partNames(edition).map((name) => [name, pathOf(name)]))
+}
+
+/** Returns all that another registrar's desk needs of the vote's registers. It has no code. */
+export async function registerParts(desk: Desk, named: Published): Promise<Parts> {
+  const parts = { ...(await networkParts(desk)) }
+  for (const edition of await editionsOf(desk, named)) {
+    const { folder, kind, acceptedRoll = await madeRoll(edition) } = edition
+    const prefix = edition === named ? '' : `${folder.uuid}/`
+    const files = new Map(await makersFiles(edition))
+    const motions = kind === 'meeting' && acceptedRoll && (await findMotions(folder, fromHex(acceptedRoll)!))
+    if (motions) files.set(MOTIONS_FILE, motions)
+    for (const [name, path] of files) parts[prefix + name] = await readInput(path, REGISTERS_BYTES_MAX)
+    const added = await addedIn(edition)
+    if (added) parts[prefix + ADDED_FILE] = added
+    if ((await folder.journal.read()).needsLetters) parts[prefix + NEW_LETTERS] = new Uint8Array()
+  }
+  return parts
+}
+
+/** An empty part that says that people also vote on paper. The record does not say so. */
+export const ON_PAPER = 'voting-on-paper'
+/** An empty part that says that no old letter is valid in a corrected copy. */
+export const NEW_LETTERS = 'new-letters'
+
+/** Runs `use` with the paths of another registrar's files, in the order of {@link partNames}. */
+export async function withOffered<T>(
+  edition: Published,
+  parts: Parts,
+  use: (paths: readonly string[]) => Promise<T>,
+): Promise<T> {
+  const names = partNames(edition)
+  const paths = names.map((name) => fileIn(edition.folder.path, `register-offered-${name}`))
+  try {
+    await makePrivateDirectory(edition.folder.path)
+    for (const [i, name] of names.entries()) await replaceFile(paths[i]!, parts[name] ?? '', 0o600)
+    return await use(paths)
+  } catch (error) {
+    // Change the error code, because the desk reports `register-invalid` as damage to one of its own files.
+    if (isFailure(error, 'register-invalid')) throw new OfficeError('register-unfit', error.message, error)
+    throw error
+  } finally {
+    await deletePrivate(paths)
+  }
+}
+
+/** Stores the checked parts that came with the roll of all voters. Earlier ones stay, unless it `replaces`. */
+export async function keepParts(
+  edition: Published,
+  roll: RollFile,
+  parts: Parts,
+  replaces = false,
+): Promise<void> {
+  const { folder, papers, members } = edition
+  for (const name of partNames(edition)) {
+    const path = receivedPath(folder, toHex(roll.hash), name)
+    if (replaces || !(await exists(path))) await replaceFile(path, parts[name]!, 0o600)
+  }
+  if (!papers) await replaceFile(fileIn(folder.path, 'roll-of-others.json'), parts['roll.json']!)
+  const { record } = members[0]!
+  if (isRoster(record) && MOTIONS_FILE in parts) {
+    const motions = new TextDecoder().decode(parts[MOTIONS_FILE])
+    motionRollsIn(motions, record, MOTIONS_FILE, roll)
+    await saveMotions(folder, motions, roll.hash)
+  }
+  await folder.journal.change((journal) => ({
+    ...journal,
+    ...(ON_PAPER in parts && { votingOnPaper: true }),
+    needsLetters: NEW_LETTERS in parts || undefined,
+  }))
+}
+
+export interface HandedBack {
+  /** The id of the edition that the file names. */
+  readonly named: string
+  readonly parts: Parts
+  readonly registrar: Uint8Array
+  /** Whether the clerk takes registers whose names the network cannot confirm. */
+  readonly isTrusted: boolean
+}
+
+/** Keeps the registers of the vote's accepted rolls. It replaces none that the desk has. */
+export async function takeRegisters(desk: Desk, election: Published, file: HandedBack): Promise<void> {
+  let isUseful = false
+  for (const edition of await editionsOf(desk, election)) {
+    const prefix = edition.folder.uuid === file.named ? '' : `${edition.folder.uuid}/`
+    const own = Object.entries(file.parts).filter(([name]) => name.startsWith(prefix))
+    const parts = Object.fromEntries(own.map(([name, bytes]) => [name.slice(prefix.length), bytes]))
+    if (edition.acceptedRoll === undefined || partNames(edition).some((name) => !(name in parts))) continue
+    isUseful = true
+    if ((await makersFiles(edition)).size === 0) await takeEdition(desk, edition, { ...file, parts })
+    const register = await wholeRegister(edition)
+    if (ADDED_FILE in parts)
+      await mergeNotes(register ? dirname(register) : edition.folder.path, parts[ADDED_FILE]!)
+  }
+  if (!isUseful) throw new OfficeError('register-unsigned', 'the file has no register of an accepted roll')
+}
+
+async function takeEdition(
+  { network }: Desk,
+  edition: Published,
+  { parts, registrar, isTrusted }: HandedBack,
+): Promise<void> {
+  const { folder, papers } = edition
+  const checked = new Map<string, AcceptedRegister>()
+  const check = async (record: ElectionRecord, files: RollFiles): Promise<AcceptedRegister> => {
+    const one = await checkAcceptedRegister(record, files)
+    const { registrar: maker, signers } = record.roll!
+    // A maker can seal a second register with swapped names. So another registrar must have signed this one.
+    const isSure = equalBytes(maker, registrar)
+      ? one.proof !== 'none'
+      : one.proof === 'signed' && signers.length > 1
+    if (!isSure && !isTrusted)
+      throw new OfficeError(
+        'register-unconfirmed',
+        'no signature on the network covers the names in this register',
+      )
+    checked.set(record.draft.uuid, one)
+    return one
+  }
+  const all = await withOffered(edition, parts, ([roll = '', register = '']) =>
+    papers === undefined
+      ? check(ownRecord(edition)!, { roll, register })
+      : withRegisters(roll, papers, async (files) => {
+          for (const member of recordsOf(edition)) {
+            const record = (await originalsOf(network!, member)).at(-1) ?? member
+            if (record.roll) await check(record, files.get(record.draft.uuid)!)
+          }
+          return checkJointRegister(papers.id, files.get(papers.id)!, [...checked.values()])
+        }),
+  )
+  if ((await wholeRegister(edition)) === undefined)
+    await folder.journal.change((journal) => ({ ...journal, isHandedBack: true }))
+  for (const { roll, lines } of new Set([...checked.values(), all])) {
+    const people = lines.map((line) => ({ ...line, credential: toHex(line.credentialOf()) }))
+    await keepRegister(folder, roll.hash, people)
+  }
+  if (papers)
+    await noteRolls(folder, all.roll.hash, new Map([...checked].map(([uuid, { roll }]) => [uuid, roll.hash])))
+  await keepParts(edition, all.roll, parts)
+}

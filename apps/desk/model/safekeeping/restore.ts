@@ -1,0 +1,42 @@
+/** Restores a vote's files at a desk, from the clerk's backup or from any registrar's file of the roll. */
+
+import { equalBytes } from '../../../../core/base/index.ts'
+import { isUuid } from '../../../../core/election/index.ts'
+import { registrarsOf } from '../../../../core/ledger/index.ts'
+import { OfficeError } from '../../../office/error.ts'
+import { claimsOf, openHandover } from '../../../office/handover.ts'
+import type { SigningKey } from '../../../office/offices.ts'
+import { ElectionFolder } from '../../store/election.ts'
+import type { Desk } from '../desk.ts'
+import { type Published, recordsOf, resolveElection } from '../members.ts'
+import { BACKUP_STEP, restoreBackup } from './backup.ts'
+import { takeRegisters } from './registers.ts'
+
+/** Fails with `register-unconfirmed` if the file needs the clerk's trust. It can be repeated. */
+export async function restoreVote(
+  desk: Desk,
+  election: Published,
+  file: Uint8Array,
+  key: SigningKey,
+  isTrusted = false,
+): Promise<void> {
+  const { election: named, step, sender } = claimsOf(file)
+  const isBackup = step === BACKUP_STEP
+  const vote = isUuid(named) && (await resolveElection(desk.network!, new ElectionFolder(desk.folder, named)))
+  if (!vote || vote.voteId !== election.voteId || vote.members.length === 0)
+    throw new OfficeError('handover-misplaced', 'the file is for another election')
+  // The sender may have left since.
+  const seated = recordsOf(vote).flatMap((record) => [...record.draft.registrars, ...registrarsOf(record)])
+  const { networkId } = desk.network!.trust
+  const expected = isBackup ? { step, registrars: [key.publicKey] } : { step: 'roll', registrars: seated }
+  const parts = openHandover(file, { networkId, election: named, ...expected }, key)
+  const handedBack = {
+    named,
+    parts,
+    registrar: key.publicKey,
+    isTrusted: isTrusted || equalBytes(sender, key.publicKey),
+  }
+  await desk.keyring.holding(key, () =>
+    isBackup ? restoreBackup(desk, election, parts) : takeRegisters(desk, election, handedBack),
+  )
+}

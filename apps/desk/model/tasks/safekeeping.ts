@@ -1,0 +1,27 @@
+/** The tasks that keep codes and registers from being lost or stolen. */
+import { onlyWithCodes } from './enrolment.ts'
+import { done, isRegistrar, type Rule, type TaskId, todo } from './task.ts'
+
+/** These tasks are due beside the clerk's next step, and hold up no other. */
+export const SAFEKEEPING: readonly TaskId[] = ['restore', 'save-codes', 'delete-codes']
+
+export const restore: Rule = onlyWithCodes((situation) => {
+  const { register, areCodesNeeded } = situation.files.safekeeping ?? {}
+  if (!isRegistrar(situation) || (register !== 'lost' && register !== 'absent')) return undefined
+  return { ...todo('restore'), isOptional: register === 'absent' || !areCodesNeeded }
+})
+
+export const saveCodes: Rule = ({ files: { safekeeping } }) => {
+  if (safekeeping?.codes === 'saved') return done('save-codes')
+  return safekeeping?.codes === 'unsaved' && safekeeping.areCodesNeeded ? todo('save-codes') : undefined
+}
+
+export const passRegister: Rule = ({ files }) =>
+  files.safekeeping?.register === 'held' ? { ...todo('register'), isOptional: true } : undefined
+
+/** It is due only when the count begins, because a correction without the codes needs new letters. */
+export const deleteCodes: Rule = ({ files: { safekeeping } }) => {
+  if (safekeeping === undefined || safekeeping.codes === 'none') return undefined
+  if (safekeeping.codes === 'deleted') return done('delete-codes')
+  return { ...todo('delete-codes'), isOptional: safekeeping.areCodesNeeded }
+}

@@ -1,0 +1,81 @@
+/** Asks for the passphrase when a page needs encrypted codes or registers, and then repeats the request. */
+import { randomUUID } from 'node:crypto'
+import { ifLocked } from '../../../office/encryption.ts'
+import type { Keyring } from '../../model/keyring.ts'
+import { heldKey } from '../../store/keys.ts'
+import type { Form } from '../forms.ts'
+import {
+  type FieldErrors,
+  linkTo,
+  type Page,
+  type PageRequest,
+  type PageResponse,
+  type Screen,
+} from '../page.ts'
+import { actions, linkButton, paragraph } from './components.ts'
+import { button, hiddenFields, postForm } from './fields.ts'
+import { unlocked, unlockField } from './unlock.ts'
+
+type Submit = (request: PageRequest) => Promise<PageResponse>
+
+/** Each desk's last form that waits for the passphrase. It stays in memory, because it can have a file. */
+const waiting = new WeakMap<Keyring, { readonly id: string; readonly submit: Submit }>()
+
+export const unlockPage: Page = {
+  path: 'unlock',
+  show: (request) => screenOf(request, { next: request.query.next ?? 'elections' }),
+  submit: async (request, form) => {
+    const fields = { next: form.text('next'), form: form.text('form') }
+    const opened = await unlocked(request, 'registrar', form)
+    if ('errors' in opened) return screenOf(request, fields, opened.errors)
+    const last = waiting.get(request.keyring)
+    if (last?.id !== fields.form) return { goTo: fields.next }
+    waiting.delete(request.keyring)
+    return last.submit(request)
+  },
+}
+
+/** Shows the page at the address `next`, or asks for the passphrase that it needs. */
+export async function showUnlocked(
+  request: PageRequest,
+  next: string,
+  show: Page['show'],
+): Promise<PageResponse> {
+  return (await show(request).catch(ifLocked(undefined))) ?? screenOf(request, { next })
+}
+
+/** Handles a form, or asks for the passphrase that it needs. Tries the form's own passphrase first. */
+export async function submitUnlocked(
+  request: PageRequest,
+  form: Form,
+  submit: Submit,
+): Promise<PageResponse> {
+  const answer = await submit(request).catch(ifLocked(undefined))
+  if (answer !== undefined) return answer
+  const opened = await unlocked(request, 'registrar', form)
+  if ('key' in opened) return submit(request)
+  const [id, election] = [randomUUID(), form.text('election')]
+  waiting.set(request.keyring, { id, submit })
+  const next = election === '' ? 'elections' : linkTo('election', { election })
+  return screenOf(request, { next, form: id }, form.exact('passphrase') === '' ? {} : opened.errors)
+}
+
+async function screenOf(
+  request: PageRequest,
+  fields: Readonly<Record<string, string>>,
+  errors: FieldErrors = {},
+): Promise<Screen> {
+  const { texts, folder } = request
+  const { title, story } = texts.safekeeping.unlock
+  const form = postForm('unlock', [
+    hiddenFields(fields),
+    await unlockField(request, 'registrar', errors),
+    actions(button(texts.continue)),
+  ])
+  const hasKey = (await heldKey(folder, 'registrar')) !== undefined
+  return {
+    title,
+    errors,
+    body: [paragraph(story), hasKey ? form : paragraph(linkButton('keys', texts.keys.title))],
+  }
+}

@@ -1,0 +1,53 @@
+/** The page that saves a vote's backup. */
+
+import { isoTime } from '../../../../core/base/index.ts'
+import type { DeskElection } from '../../model/desk-election.ts'
+import { makeBackup } from '../../model/safekeeping/backup.ts'
+import { electionPage } from '../elections/election-page.ts'
+import { actions, type Content, linkButton, paragraph } from '../frame/components.ts'
+import { savedFile } from '../frame/downloads.ts'
+import { button, electionForm } from '../frame/fields.ts'
+import { unlocked, unlockField } from '../frame/unlock.ts'
+import { type FieldErrors, linkTo, type Page, type PageRequest, type Screen } from '../page.ts'
+
+export const saveCodesPage: Page = electionPage({
+  path: 'save-codes',
+  show: screenOf,
+  submit: async (request, election, form) => {
+    const opened = await unlocked(request, 'registrar', form)
+    if ('errors' in opened) return screenOf(request, election, opened.errors)
+    const day = isoTime(request.now).slice(0, 10)
+    return savedFile(
+      `backup-${election.voteId}-${day}.psephos`,
+      await makeBackup(request, election, opened.key),
+    )
+  },
+})
+
+async function screenOf(
+  request: PageRequest,
+  { uuid }: DeskElection,
+  errors: FieldErrors = {},
+): Promise<Screen> {
+  const { texts } = request
+  const t = texts.safekeeping.backup
+  const onward = linkButton(linkTo('election', { election: uuid }), texts.continue, 'secondary')
+  return {
+    title: texts.elections.tasks['save-codes'],
+    errors,
+    body: electionForm('save-codes', uuid, [
+      paragraph(t.story),
+      await unlockField(request, 'registrar', errors),
+      actions(button(t.save), onward),
+    ]),
+  }
+}
+
+/** Offers the backup on another page. A practice needs none. */
+export function backupForm({ texts, network }: PageRequest, { uuid }: DeskElection): Content {
+  const t = texts.safekeeping.backup
+  return (
+    !network!.trust.genesis.practice &&
+    electionForm('save-codes', uuid, [paragraph(t.story), actions(button(t.save, undefined, 'secondary'))])
+  )
+}

@@ -1,0 +1,165 @@
+/**
+ * The page that turns an empty desk into a lost one, from the clerk's keys and one file. Anybody can encrypt a
+ * file to the clerk. So its network counts only if the clerk's own key has signed it, or the clerk types its id.
+ */
+
+import { equalBytes } from '../../../../core/base/index.ts'
+import { publicKeyOf } from '../../../../core/crypto/index.ts'
+import { openKey } from '../../../../node/keys/keys.ts'
+import { faultOfPassphrase, normalisePassphrase } from '../../../../node/keys/keystore.ts'
+import { isFailure } from '../../../office/error.ts'
+import { claimsOf, openHandover } from '../../../office/handover.ts'
+import { knownPeers } from '../../../office/network.ts'
+import type { SigningKey } from '../../../office/offices.ts'
+import { dictatedTrust } from '../../../office/plans/founding/checkpoint.ts'
+import { resolveElection } from '../../model/members.ts'
+import { NetworkCache } from '../../model/network-cache.ts'
+import { type CarriedNetwork, networkIn } from '../../model/safekeeping/network-parts.ts'
+import { restoreVote } from '../../model/safekeeping/restore.ts'
+import { ElectionFolder } from '../../store/election.ts'
+import {
+  type DeskOffice,
+  heldKey,
+  nameInNetwork,
+  noteKeyBackup,
+  OFFICES,
+  storeKey,
+} from '../../store/keys.ts'
+import type { Form } from '../forms.ts'
+import { actions, paragraph } from '../frame/components.ts'
+import { button, field, fileForm, VERBATIM } from '../frame/fields.ts'
+import { codeOf, problemText } from '../frame/problem.ts'
+import type { FieldErrors, Page, PageRequest, Redirect, Screen } from '../page.ts'
+import { restoring } from './restore.ts'
+
+export const recoverPage: Page = {
+  path: 'recover',
+  needsNoNetwork: true,
+  show: async (request) => (request.network ? { goTo: 'elections' } : screenOf(request)),
+  submit: async (request, form) => {
+    if (request.network) return { goTo: 'elections' }
+    try {
+      const answer = await recover(request, form)
+      return 'goTo' in answer ? answer : screenOf(request, answer.errors, form)
+    } catch (error) {
+      if (!isFailure(error)) throw error
+      return screenOf(request, { '': problemText(request.texts, error) }, form)
+    }
+  },
+}
+
+type Refused = { readonly errors: FieldErrors }
+
+function screenOf({ texts }: PageRequest, errors: FieldErrors = {}, form?: Form): Screen {
+  const { recover: t, restore } = texts.safekeeping
+  const id = { value: form?.text('id') ?? '', lines: 2, more: { ...VERBATIM, class: 'id' } }
+  return {
+    title: t.title,
+    back: ['network', texts.back],
+    errors,
+    body: [
+      paragraph(restore.story),
+      fileForm('recover', [
+        field({ name: 'file', label: restore.file, type: 'file' }, errors),
+        field(
+          { name: 'keys', label: t.keys, hint: t.keysHint, type: 'file', more: { multiple: true } },
+          errors,
+        ),
+        field({ name: 'passphrase', label: texts.passphrase, type: 'password' }, errors),
+        field({ name: 'id', label: texts.network.id, hint: t.idHint, ...id }, errors),
+        paragraph(restore.newer),
+        actions(button(restore.take)),
+      ]),
+    ],
+  }
+}
+
+async function recover(request: PageRequest, form: Form): Promise<Redirect | Refused> {
+  const { texts, folder, keyring } = request
+  const file = await form.file('file')
+  if (file === undefined) return { errors: { file: texts.noFile } }
+  const passphrase = normalisePassphrase(form.exact('passphrase'))
+  const keys = await keysIn(request, form, passphrase)
+  if ('errors' in keys) return keys
+  const key = keys.get('registrar')!
+  const carried = await trustedNetwork(request, file.bytes, key, form.text('id'))
+  if ('errors' in carried) return carried
+  const network = new NetworkCache(carried.trust, carried.settings)
+  try {
+    const offices = await (await network.connection()).client.genesis()
+    const holders = [...keys].map(([office, own]) => ({
+      office,
+      own,
+      name: nameInNetwork(offices, office, own.publicKey),
+    }))
+    if (holders.some(({ name }) => name === undefined)) return { errors: { keys: texts.keys.strangeKey } }
+    const { election } = claimsOf(file.bytes)
+    const vote = await resolveElection(network, new ElectionFolder(folder, election))
+    if (vote.members.length === 0) return { errors: { '': texts.errors['no-peer'] } }
+    for (const { office, own, name = '' } of holders) {
+      const held = await heldKey(folder, office)
+      if (!held || !equalBytes(held, own.publicKey))
+        await storeKey(folder, { office, name }, own.privateKey, { passphrase })
+      await noteKeyBackup(folder, office)
+    }
+    await folder.setNetwork(carried.genesis, carried.settings, carried.trust)
+    await keyring.unlock('registrar', passphrase)
+    return await restoring(request, election, () =>
+      restoreVote({ ...request, network }, vote, file.bytes, key),
+    )
+  } finally {
+    await network.stop()
+  }
+}
+
+/** Opens the chosen key files. One of them must be a registrar's. */
+async function keysIn(
+  { texts }: PageRequest,
+  form: Form,
+  passphrase: string,
+): Promise<ReadonlyMap<DeskOffice, SigningKey> | Refused> {
+  if (faultOfPassphrase(passphrase) !== undefined)
+    return { errors: { passphrase: texts.keys.shortPassphrase } }
+  const files = await form.files('keys')
+  const keys = new Map<DeskOffice, SigningKey>()
+  for (const { name, bytes } of files.slice(0, OFFICES.length)) {
+    // A key file does not say which office it is for. With another one, its passphrase seems wrong.
+    const [likely, other] = name.includes(OFFICES[0]) ? OFFICES : [OFFICES[1], OFFICES[0]]
+    const openAs = async (office: DeskOffice): Promise<void> => {
+      const privateKey = await openKey(name, bytes, office, async () => passphrase)
+      keys.set(office, { privateKey, publicKey: publicKeyOf(privateKey) })
+    }
+    const code = await openAs(likely)
+      .catch(() => openAs(other))
+      .catch(codeOf)
+    if (code === 'passphrase-wrong') return { errors: { passphrase: texts.keys.wrongPassphrase } }
+  }
+  return keys.has('registrar') && keys.size === files.length
+    ? keys
+    : { errors: { keys: texts.safekeeping.recover.keysHint } }
+}
+
+async function trustedNetwork(
+  { texts }: PageRequest,
+  file: Uint8Array,
+  key: SigningKey,
+  id: string,
+): Promise<CarriedNetwork | Refused> {
+  const t = texts.network
+  const { sender, ...claims } = claimsOf(file)
+  const carried = networkIn(openHandover(file, { ...claims, registrars: [sender] }, key))
+  if (carried === undefined) return { errors: { file: texts.safekeeping.recover.noNetwork } }
+  if (carried.trust.genesis.practice) return { errors: { file: texts.practice.notReal } }
+  if (equalBytes(sender, key.publicKey)) return carried
+  if (id === '') return { errors: { id: t.noId } }
+  const { peers } = carried.settings
+  const dictated = await dictatedTrust(
+    carried.trust,
+    peers.length > 0 ? peers : knownPeers(carried.trust),
+    id,
+  )
+  // Peers' answers are verified, but a voters' page would go into letters unchecked.
+  if ('trust' in dictated) return { ...carried, ...dictated, settings: { peers, page: [], contact: '' } }
+  const { mismatch } = dictated
+  return { errors: { id: 'count' in mismatch ? t.idLength(mismatch) : t.otherNetwork(mismatch) } }
+}

@@ -1,0 +1,97 @@
+/** The page on which a desk takes a vote's files back, from a backup or from another registrar. */
+
+import type { Html } from '../../../office/html.ts'
+import type { DeskElection } from '../../model/desk-election.ts'
+import { takeRegisters } from '../../model/safekeeping/registers.ts'
+import { restoreVote } from '../../model/safekeeping/restore.ts'
+import { electionPage } from '../elections/election-page.ts'
+import type { Form } from '../forms.ts'
+import { actions, details, paragraph, withLink } from '../frame/components.ts'
+import { button, checkbox, electionFileForm, field } from '../frame/fields.ts'
+import { codeOf } from '../frame/problem.ts'
+import { unlocked, unlockField } from '../frame/unlock.ts'
+import {
+  type FieldErrors,
+  linkTo,
+  type Page,
+  type PageRequest,
+  type PageResponse,
+  type Redirect,
+} from '../page.ts'
+import { plainFields, plainParts } from '../voters/plain-parts.ts'
+
+export const restorePage: Page = electionPage({ path: 'restore', show: screenOf, submit, readsAnew: true })
+
+/** Says that this desk lacks the register, and leads here. */
+export function noRegisterHtml({ texts }: PageRequest, { uuid }: DeskElection): Html {
+  return paragraph(
+    withLink(texts.noRegister, linkTo('restore', { election: uuid }), texts.elections.tasks.restore),
+  )
+}
+
+async function screenOf(
+  request: PageRequest,
+  election: DeskElection,
+  errors: FieldErrors = {},
+): Promise<PageResponse> {
+  const { texts, work } = request
+  const { uuid, situation } = election
+  const t = texts.safekeeping.restore
+  const last = work.at(linkTo('restore', { election: uuid }))
+  const isPartial = last?.state === 'done' && situation.files.safekeeping?.register === 'lost'
+  const asksTrust = codeOf(last?.error) === 'register-unconfirmed'
+  return {
+    title: texts.elections.tasks.restore,
+    errors,
+    body: [
+      paragraph(isPartial ? t.partial : t.story),
+      paragraph(t.newer),
+      electionFileForm('restore', uuid, [
+        field({ name: 'file', label: t.file, type: 'file' }, errors),
+        details(
+          texts.plainFiles,
+          plainFields(election, errors),
+          (errors.roll ?? errors.register) !== undefined,
+        ),
+        asksTrust && checkbox('trust', t.trust, false),
+        await unlockField(request, 'registrar', errors),
+        actions(button(t.take)),
+      ]),
+    ],
+  }
+}
+
+async function submit(request: PageRequest, election: DeskElection, form: Form): Promise<PageResponse> {
+  const { uuid } = election
+  const given = (await form.file('file')) ?? (await plainParts(request, election, form))
+  if ('errors' in given) return screenOf(request, election, given.errors)
+  const opened = await unlocked(request, 'registrar', form)
+  if ('errors' in opened) return screenOf(request, election, opened.errors)
+  const isTrusted = form.text('trust') === 'yes'
+  return restoring(request, uuid, () =>
+    'bytes' in given
+      ? restoreVote(request, election, given.bytes, opened.key, isTrusted)
+      : takeRegisters(request, election, {
+          ...given,
+          named: uuid,
+          registrar: opened.key.publicKey,
+          isTrusted,
+        }),
+  )
+}
+
+/** Waits for `restore`, and leads to the vote's tasks, or to this page with the error. */
+export async function restoring(
+  { work }: PageRequest,
+  election: string,
+  restore: () => Promise<void>,
+): Promise<Redirect> {
+  const place = linkTo('restore', { election })
+  let running: Promise<void> | undefined
+  await work.begin(place, () => (running = restore()))
+  const isDone = await running?.then(
+    () => true,
+    () => false,
+  )
+  return { goTo: isDone ? linkTo('election', { election }) : place }
+}

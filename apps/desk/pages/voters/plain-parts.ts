@@ -1,0 +1,31 @@
+import type { Parts } from '../../../office/handover.ts'
+import type { DeskElection } from '../../model/desk-election.ts'
+import { partNames } from '../../model/safekeeping/registers.ts'
+import type { Form } from '../forms.ts'
+import type { Content } from '../frame/components.ts'
+import { field } from '../frame/fields.ts'
+import type { FieldErrors, PageRequest } from '../page.ts'
+
+function fieldOf(part: string): string {
+  return part === 'roll.json' ? 'roll' : 'register'
+}
+
+export function plainFields(election: DeskElection, errors: FieldErrors): Content {
+  return partNames(election).map((label) => field({ name: fieldOf(label), label, type: 'file' }, errors))
+}
+
+export async function plainParts(
+  request: PageRequest,
+  election: DeskElection,
+  form: Form,
+): Promise<{ readonly parts: Parts } | { readonly errors: FieldErrors }> {
+  const parts: Record<string, Uint8Array> = {}
+  const errors: Record<string, string> = {}
+  for (const name of partNames(election)) {
+    const plain = await form.file(fieldOf(name))
+    if (plain === undefined) errors[fieldOf(name)] = request.texts.noFile
+    else parts[name] = plain.bytes
+  }
+  if (Object.keys(parts).length === 0) return { errors: { file: request.texts.noFile } }
+  return Object.keys(errors).length > 0 ? { errors } : { parts }
+}

@@ -1,0 +1,76 @@
+/**
+ * Checks the register of an accepted roll without a list of voters, for a registrar who has lost its files.
+ * A roll has no names, so only the fingerprint that a named maker has signed shows that none were swapped.
+ */
+import { equalBytes, toHex } from '../../../../core/base/index.ts'
+import { rollEntries } from '../../../../core/election/index.ts'
+import { type ElectionRecord, isMakersRegister, provisionsOf } from '../../../../core/ledger/index.ts'
+import { OfficeError } from '../../error.ts'
+import { personKey } from '../../reading/voters/directory.ts'
+import {
+  linesIn,
+  type Registered,
+  type RegisterFile,
+  readRegisterFile,
+} from '../../register/codes/register.ts'
+import { asAccepted, type RollFile, readRoll } from '../../register/codes/roll.ts'
+import { compareSpares } from '../../register/codes/spares/signed.ts'
+import type { RollFiles } from '../../register/rolls/series/registers.ts'
+import { withFingerprint } from './maker.ts'
+
+export interface AcceptedRegister {
+  readonly roll: RollFile
+  readonly lines: readonly Registered[]
+  /** `signed`: the roll's signatures cover this register. `sealed`: the holder of the codes has written it. */
+  readonly proof: 'signed' | 'sealed' | 'none'
+}
+
+/** Fails unless the files have the election's accepted roll, and one line for each of its credentials. */
+export async function checkAcceptedRegister(
+  record: ElectionRecord,
+  files: RollFiles,
+): Promise<AcceptedRegister> {
+  const { uuid } = record.draft
+  const roll = asAccepted(await readRoll(files.roll), record)
+  if (!equalBytes(roll.hash, record.roll!.hash)) throw differs(uuid)
+  const register = await registerOfRoll(uuid, roll, files.register)
+  const lines = linesIn(register)
+  if (!provisionsOf(record).maker) return { roll, lines, proof: register.hasSeal ? 'sealed' : 'none' }
+  const { spares, fingerprint } = withFingerprint(roll, uuid, [register])
+  if (!isMakersRegister(record, spares, fingerprint!)) throw differs(uuid)
+  return { roll, lines, proof: 'signed' }
+}
+
+/** Checks the register of all voters of a series. Its roll is never published, so the papers vouch for it. */
+export async function checkJointRegister(
+  id: string,
+  files: RollFiles,
+  papers: readonly AcceptedRegister[],
+): Promise<Omit<AcceptedRegister, 'proof'>> {
+  const roll = await readRoll(files.roll)
+  const lines = linesIn(await registerOfRoll(id, roll, files.register))
+  const people = new Set(lines.map(personKey))
+  const hasAll = papers.every((paper) => paper.lines.every((line) => people.has(personKey(line))))
+  if (!hasAll || people.size < lines.length) throw differs(id)
+  return { roll, lines }
+}
+
+async function registerOfRoll(uuid: string, roll: RollFile, path: string): Promise<RegisterFile> {
+  const register = await readRegisterFile(uuid, path)
+  const lines = linesIn(register)
+  if (lines.some(({ isSecret }) => isSecret))
+    throw new OfficeError('register-secret', "the file has the voters' secret codes; ask for register.csv")
+  const listed = new Set(lines.map((line) => toHex(line.credentialOf())))
+  const fits =
+    lines.length === roll.voters && rollEntries(roll).every(({ credential }) => listed.has(toHex(credential)))
+  if (!fits || (register.hasSeal && register.proven()?.uuid !== uuid)) throw differs(uuid)
+  compareSpares(roll, register.spares)
+  return register
+}
+
+function differs(uuid: string): OfficeError {
+  return new OfficeError(
+    'register-unsigned',
+    `this is not the register that the registrars have signed for ${uuid}`,
+  )
+}

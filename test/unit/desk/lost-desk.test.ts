@@ -1,0 +1,301 @@
+/** A finder of a desk reads no code, and keys and one file bring a lost desk back. */
+import { strict as assert } from 'node:assert'
+import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { unzipSync } from 'fflate'
+import { type RunningDesk, startDesk } from '../../../apps/desk/index.ts'
+import { PLACES } from '../../../apps/desk/store/places.ts'
+import { claimsOf, openHandover } from '../../../apps/office/handover.ts'
+import { saveOfficeKey } from '../../../apps/office/keys.ts'
+import type { SigningKey } from '../../../apps/office/offices.ts'
+import { readVoterList } from '../../../apps/office/reading/voters/voter-list.ts'
+import { tableOf, writeCodeSet } from '../../../apps/office/register/codes/credentials.ts'
+import { pointsFor } from '../../../apps/office/register/codes/issue.ts'
+import { readRegister } from '../../../apps/office/register/codes/register.ts'
+import { readRoll } from '../../../apps/office/register/codes/roll.ts'
+import { toHex, unwrap, utf8 } from '../../../core/base/index.ts'
+import { rollEntries } from '../../../core/election/index.ts'
+import { votersOnPaper } from '../../../core/ledger/index.ts'
+import { MIN_SCRYPT_N } from '../../../node/keys/limits.ts'
+import {
+  countPapers,
+  openPapers,
+  type PapersScene,
+  succeeded,
+  WARD_LIST,
+  withPapers,
+} from '../../support/desk/ballot-papers.ts'
+import {
+  aBrowser,
+  atADesk,
+  type Browser,
+  type DeskScene,
+  PASSPHRASE as passphrase,
+  type Reply,
+} from '../../support/desk/desk.ts'
+import { formFields } from '../../support/desk/desk-drafts.ts'
+import { filesWithSecrets, plainCodes } from '../../support/desk/plain-codes.ts'
+import { aDeskDraft, bringList, SECOND, strike } from '../../support/desk/registrar.ts'
+import { codesIn, LIST, withSpares } from '../../support/desk/spares.ts'
+import { aPreparation, aRoll, extend, keyOf, privateKeyOf } from '../../support/ledger/ledger-builders.ts'
+import { publishRollAs } from '../../support/ledger/offices.ts'
+
+const CODE = /\b\w{5}-\w{6}-\w{5}-\w{6}\b/
+const FIXTURE = join(import.meta.dirname, '../../fixtures/encrypted-desk')
+const signer = (name: string): SigningKey => ({ privateKey: privateKeyOf(name), publicKey: keyOf(name) })
+const due = async (browser: Browser, election: string): Promise<string> =>
+  /id="due".*?<\/ul>/s.exec((await browser.open(`election?election=${election}`)).text)?.[0] ?? ''
+const saved = async (browser: Browser, page: string, election: string): Promise<Uint8Array> =>
+  (await browser.post(page, { election, does: 'handover', passphrase })).bytes
+const withoutElections = (scene: DeskScene): Promise<Browser> => {
+  rmSync(join(scene.folder, 'elections'), { recursive: true })
+  return scene.restart()
+}
+
+interface EmptyDesk {
+  readonly browser: Browser
+  readonly folder: string
+  recover(file: Uint8Array, id?: string): Promise<Reply>
+}
+
+/** Calls `use` with a function that opens an empty desk for a registrar. */
+async function withEmptyDesks(
+  scene: DeskScene,
+  use: (open: (name: string) => Promise<EmptyDesk>) => Promise<void>,
+): Promise<void> {
+  const desks: RunningDesk[] = []
+  await use(async (name) => {
+    const folder = `${scene.folder}-${desks.length}`
+    await saveOfficeKey(
+      `${folder}.key`,
+      privateKeyOf(name),
+      { office: 'registrar', name },
+      { passphrase, scryptN: MIN_SCRYPT_N },
+    )
+    desks.push(await startDesk({ folder }))
+    const browser = await aBrowser(desks.at(-1)!.url)
+    const keys = readFileSync(`${folder}.key`)
+    return {
+      browser,
+      folder,
+      recover: (file, id = '') => browser.post('recover', { file, keys, passphrase, id }),
+    }
+  }).finally(() => Promise.all(desks.map((desk) => desk.stop())))
+}
+
+/** The desk makes the codes of the ballot papers, and the second registrar signs the desk's plain files. */
+async function signPapers(scene: PapersScene): Promise<void> {
+  const { browser, id: election, save, as } = scene
+  await bringList(browser, election, WARD_LIST)
+  await browser.send('codes', { election, passphrase })
+  const zip = unzipSync((await browser.open(`register?election=${election}&plain=registers`)).bytes)
+  assert.doesNotMatch(Buffer.concat(Object.values(zip)).toString(), CODE)
+  const file = await save('registers.zip', zip[`${election}/registers.zip`]!)
+  succeeded(
+    await as('registrar 2', 'roll', 'sign', election, file, '--voters', await save('list.csv', WARD_LIST)),
+  )
+}
+
+async function tick(browser: Browser, election: string, name: string): Promise<void> {
+  const { text } = await browser.send('paper', { election, does: 'find', name })
+  await browser.send('paper', { election, does: 'tick', voter: /name="voter" value="(\w+)"/.exec(text)![1]! })
+}
+
+describe('a lost desk', () => {
+  it('shows its finder no code and no register, and asks its clerk for the passphrase', () =>
+    withPapers(async (scene) => {
+      const { id: election, folder } = scene
+      await signPapers(scene)
+      openPapers(scene)
+      assert.deepEqual(filesWithSecrets(folder), [])
+      const lists = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((one) =>
+        one.endsWith('credentials.csv'),
+      )
+      assert.equal(lists.length, 1)
+      const found = await scene.save('found.csv', readFileSync(join(folder, lists[0]!)))
+      await assert.rejects(readRegister('', found), /encrypted by a clerk's desk/)
+
+      const browser = await scene.restart({ unlocks: false })
+      assert.match(await due(browser, election), /Back up the voting codes/)
+      const asked = await browser.post('paper', { election, does: 'find', name: 'Dor' })
+      assert.equal((await browser.post('unlock', { ...formFields(asked.text), passphrase: 'x' })).status, 422)
+      assert.match((await browser.post('unlock', { ...formFields(asked.text), passphrase })).text, /Dora/)
+      await browser.send('letters', { election, language: 'en', page: 'https://vote.example/' })
+      const pages = [`letters-file?election=${election}&batch=1`, `register?election=${election}&plain=codes`]
+      for (const page of pages) assert.match((await browser.open(page)).text, CODE)
+      await browser.post('lock', {})
+      for (const page of [...pages, `paper?election=${election}`])
+        assert.match((await browser.open(page)).text, /<title>Unlock your key/, page)
+    }))
+
+  it('comes back for each registrar while people vote, so that both can strike off a voter', () =>
+    withPapers(
+      (scene) =>
+        withEmptyDesks(scene, async (emptyDesk) => {
+          const { id: election, chain } = scene
+          await signPapers(scene)
+          const sent = await saved(scene.browser, 'codes', election)
+          const backup = await saved(scene.browser, 'save-codes', election)
+          const codes = codesIn(plainCodes(scene.folder, election, 'credentials.csv'))
+          const parts = openHandover(
+            sent,
+            { ...claimsOf(sent), registrars: [keyOf('registrar 1')] },
+            signer('registrar 1'),
+          )
+          assert.doesNotMatch(Buffer.concat(Object.values(parts)).toString(), CODE)
+          openPapers(scene)
+
+          const second = await emptyDesk('registrar 2')
+          assert.match((await second.recover(backup)).text, /another election, step or person/)
+          for (const id of ['', '0'.repeat(64)]) assert.equal((await second.recover(sent, id)).status, 422)
+          assert.equal(
+            (await second.recover(sent, toHex(chain.networkId))).page,
+            `election?election=${election}`,
+          )
+          await tick(second.browser, election, 'Dora')
+          await strike(second.browser, election)
+          const strikes = {
+            election,
+            does: 'take-over',
+            passphrase,
+            file: await saved(second.browser, 'paper', election),
+          }
+
+          const first = await withoutElections(scene)
+          assert.match(await due(first, election), /Restore the register/)
+          assert.match((await first.post('paper', strikes)).text, /does not have the register/)
+          await first.post('restore', {
+            election,
+            passphrase,
+            file: await saved(second.browser, 'register', election),
+          })
+          await first.send('paper', strikes)
+          assert.deepEqual(scene.records().map(votersOnPaper), [1, 0, 1])
+
+          const third = await emptyDesk('registrar 1')
+          await third.recover(backup)
+          await first.post('restore', { election, file: backup })
+          for (const { browser, folder } of [third, { browser: first, folder: scene.folder }]) {
+            assert.doesNotMatch(await due(browser, election), /Restore|Back up/)
+            assert.deepEqual(codesIn(plainCodes(folder, election, 'credentials.csv')), codes)
+          }
+          for (const { folder } of [scene, second, third]) assert.deepEqual(filesWithSecrets(folder), [])
+
+          countPapers(scene)
+          const last = await scene.restart()
+          assert.match(await due(last, election), /Delete the voting codes/)
+          await last.post('destroy', { election, what: 'codes' })
+          await last.post('restore', { election, passphrase, file: backup })
+          assert.deepEqual(await PLACES.codes.find(join(scene.folder, 'elections', election)), [])
+        }),
+      { maker: 'registrar 1' },
+    ))
+
+  it("needs a new backup after a correction, and takes the copy's register from the file that was sent", () =>
+    withSpares(async (scene) => {
+      const { uuid, folder, as, path } = scene
+      const sign = async (browser: Browser, election: string): Promise<void> => {
+        await browser.send('codes', { election, passphrase })
+        const files = [
+          plainCodes(folder, election, 'roll.json'),
+          '--register',
+          plainCodes(folder, election, 'register.csv'),
+        ]
+        succeeded(await as('registrar 2', 'roll', 'sign', election, ...files, '--voters', path('list.csv')))
+      }
+      await bringList(scene.browser, uuid, 'name\nAda\nBen\nCy\n')
+      await scene.browser.send('codes', { election: uuid, passphrase })
+      const replaced = await saved(scene.browser, 'save-codes', uuid)
+      await bringList(scene.browser, uuid, LIST)
+      await sign(scene.browser, uuid)
+      const old = await saved(scene.browser, 'save-codes', uuid)
+      const election = await scene.correct()
+      await sign(await scene.restart(), election)
+      let browser = await scene.restart()
+      assert.match(await due(browser, election), /Back up/)
+      const [sent, backup] = [
+        await saved(browser, 'codes', election),
+        await saved(browser, 'save-codes', election),
+      ]
+      const restore = (file: Uint8Array): Promise<Reply> =>
+        browser.post('restore', { election, passphrase, file })
+
+      browser = await withoutElections(scene)
+      assert.match((await restore(replaced)).text, /Choose a newer file/)
+      await restore(old)
+      assert.match(await due(browser, election), /Restore/)
+      await restore(sent)
+      assert.doesNotMatch(await due(browser, election), /Restore/)
+      browser = await withoutElections(scene)
+      await restore(backup)
+      assert.doesNotMatch(await due(browser, election), /Restore|Back up/)
+    }))
+
+  for (const maker of ['registrar 1', undefined])
+    it(`takes no register in which ${maker ? 'the named' : 'an unnamed'} maker has swapped two names`, () =>
+      withSpares(
+        async (scene) => {
+          const { uuid: election, path, browser } = scene
+          await scene.publish('registrar 1')
+          const [roll, register] = [
+            readFileSync(path('codes/roll.json')),
+            readFileSync(path('codes/register.csv')),
+          ]
+          await scene.save('register.csv', register)
+          succeeded(await scene.cosign(path('codes/roll.json')))
+          const [ada, ben, ...rest] = codesIn(path('codes/credentials.csv'))
+          const table = tableOf(unwrap(readVoterList(utf8(LIST))))
+          const made = await writeCodeSet(
+            path('swapped'),
+            table,
+            pointsFor(election, [ben!, ada!, ...rest]),
+            { election },
+          )
+          const swapped = { election, passphrase, roll, register: readFileSync(made.register) }
+          assert.match(
+            (await browser.post('restore', swapped)).text,
+            maker ? /register-unsigned/ : /name="trust"/,
+          )
+          const trust = maker ? '' : 'yes'
+          assert.match((await browser.post('restore', { ...swapped, register, trust })).page, /^election/)
+          await browser.post('restore', { ...swapped, trust: 'yes' })
+          const zip = unzipSync((await browser.open(`register?election=${election}&plain=registers`)).bytes)
+          assert.deepEqual(Buffer.from(zip[`${election}/register.csv`]!), register)
+          // The addresses are the maker's, so this desk cannot check the maker by e-mail.
+          assert.doesNotMatch(
+            (await browser.open(`election?election=${election}`)).text,
+            /counts in their name/,
+          )
+        },
+        { maker, spares: undefined },
+        SECOND,
+      ))
+
+  it('opens the stored fixtures of an encrypted folder and of its backup, and notices damage', () =>
+    atADesk(
+      async (scene) => {
+        const draft = aDeskDraft()
+        const election = draft.uuid
+        const own = join(scene.folder, 'elections', election, 'credentials')
+        extend(scene.chain, [aPreparation(scene.chain.networkId, draft, aRoll(3)).draft])
+        const roll = await readRoll(join(FIXTURE, 'credentials/roll.json'))
+        publishRollAs(scene.chain, election, rollEntries(roll), 'registrar 1', 'registrar 2')
+        const page = `register?election=${election}&plain=codes`
+        cpSync(join(FIXTURE, 'credentials'), own, { recursive: true })
+        assert.match((await scene.browser.open(page)).text, /Ada,bv1Rc-Qv2PKF-Lj4bR-kyWicR/)
+        const browser = await withoutElections(scene)
+        await browser.post('restore', {
+          election,
+          passphrase,
+          file: readFileSync(join(FIXTURE, 'backup.psephos')),
+        })
+        assert.match((await browser.open(page)).text, /Ada,bv1Rc-Qv2PKF-Lj4bR-kyWicR/)
+        const whole = readFileSync(join(own, 'credentials.csv'))
+        for (const damaged of [whole.subarray(0, 30), whole.with(50, whole[50]! ^ 1)]) {
+          writeFileSync(join(own, 'credentials.csv'), damaged)
+          assert.match((await browser.open(page)).text, /desk-damaged/)
+        }
+      },
+      { protocolVersion: 5 },
+    ))
+})

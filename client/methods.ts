@@ -20,7 +20,11 @@ export {
   askNewerCheckpoint as newerCheckpoint,
 } from './questions/checkpoint.ts'
 export { askCustody as custody } from './questions/custody.ts'
-export { listElections as elections, listEveryElection as everyElection } from './questions/elections.ts'
+export {
+  listCurrentElections as currentElections,
+  listElections as elections,
+  listEveryElection as everyElection,
+} from './questions/elections.ts'
 export { readExchanges as exchanges } from './questions/exchanges.ts'
 export {
   fetchBooklet as booklet,

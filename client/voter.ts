@@ -27,7 +27,7 @@ import { orThrow, PsephosError } from './error.ts'
 import type { LightHead } from './light/block.ts'
 import { parseCheckpoint } from './light/checkpoint-file.ts'
 import { ballotIdOf, readStanding, readStatus } from './questions/ballots.ts'
-import { listElections } from './questions/elections.ts'
+import { type ElectionList, listCurrentElections, listElections } from './questions/elections.ts'
 import { readExchanges } from './questions/exchanges.ts'
 import {
   correctionOf,
@@ -109,19 +109,20 @@ export async function openVoter(options: OpenOptions, platform: Platform): Promi
     await platform.loadSecrets?.()
     return readStatus(reader(), election, credentialOf(election, credential).credential, known)
   }
+  const listed = async (list: ElectionList): ReturnType<Voter['elections']> => {
+    const exchanges = await checkedExchangesAmong(list, async (uuid) => {
+      const read = await electionWithoutVotes(reader(), uuid).catch(() => undefined)
+      return read?.record.draft.questions
+    })
+    return listedElections(list.elections, exchanges)
+  }
   const recordOf = async (election: Election): Promise<ElectionRecord> =>
     recordBehind(election) ?? (await readElection(reader(), election.uuid)).record
   return {
     network,
     light: lightClientOf(session),
-    elections: async () => {
-      const list = await listElections(reader())
-      const exchanges = await checkedExchangesAmong(list, async (uuid) => {
-        const read = await electionWithoutVotes(reader(), uuid).catch(() => undefined)
-        return read?.record.draft.questions
-      })
-      return listedElections(list.elections, exchanges)
-    },
+    elections: async () => listed(await listElections(reader())),
+    currentElections: async (newest) => listed(await listCurrentElections(reader(), newest)),
     election: async (uuid) => {
       const first = isSeriesId(uuid) ? memberUuid(uuid, 0) : uuid
       const bare = await lookUpElection(reader(), first)

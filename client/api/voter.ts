@@ -36,6 +36,15 @@ export interface Voter extends LogInVoter {
    */
   elections(): Promise<readonly ListedElection[]>
   /**
+   * Lists the elections that have not ended, with their originals and exchanges. Unlike `elections`, it does
+   * not grow with the network's age. If `newest` is above 0, it adds that many of the newest, those
+   * that ended in the last 30 days or await their declaration, and the rest of their series and polls.
+   *
+   * The list may have further elections. It merges the answers of two peers. If only one answers, it is
+   * that of `elections`, so one peer cannot hide an election.
+   */
+  currentElections(newest?: number): Promise<readonly ListedElection[]>
+  /**
    * Reads an election as certified by a quorum. Asks two peers, unless `ownNode` is enough, and returns the
    * newer answer. For the id of a series, reads its first member.
    */

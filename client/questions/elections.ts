@@ -2,8 +2,8 @@
 import { toHex } from '../../core/base/index.ts'
 import { applies, type ElectionSummary } from '../../core/ledger/index.ts'
 import type { ReadAt } from '../api.ts'
-import type { Reader } from '../reads.ts'
-import { askForList, askForWholeList } from './list.ts'
+import type { Proved, Reader } from '../reads.ts'
+import { askForList, askForSelection, askForWholeList, type ListPiece } from './list.ts'
 
 export interface ElectionList extends ReadAt {
   /** The elections, in the order in which they were drafted. */
@@ -12,10 +12,7 @@ export interface ElectionList extends ReadAt {
   readonly administrators: readonly string[]
   /** The total number of elections on the network. */
   readonly total: number
-  /**
-   * Number of ended elections that are left out because the list is very long. If it is 0, the list is
-   * certified to be complete.
-   */
+  /** Number of ended elections that are left out. If it is 0, the list is certified to be complete. */
   readonly omitted: number
   /** Whether the network runs protocol version 4 or later. */
   readonly hasSafeguards: boolean
@@ -26,7 +23,15 @@ export interface ElectionList extends ReadAt {
  * height and time belong to the last piece.
  */
 export async function listElections(reader: Reader, from = 0): Promise<ElectionList> {
-  const { head, value } = await askForList(reader, from)
+  return listOf(await askForList(reader, from), from)
+}
+
+/** Lists the live elections, and more if `newest` is above 0. See `Voter.currentElections`. */
+export async function listCurrentElections(reader: Reader, newest = 0): Promise<ElectionList> {
+  return listOf(await askForSelection(reader, newest > 0 ? Math.ceil(newest) : 0), 0)
+}
+
+function listOf({ head, value }: Proved<ListPiece>, from: number): ElectionList {
   const { entries, length: total } = value
   return {
     elections: entries.map(({ election }) => election),

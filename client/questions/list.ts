@@ -6,6 +6,9 @@
  * A peer cannot prove that its answer includes every live election, so the client merges the answers of two
  * peers. Peers that run an earlier release refuse the request for live elections. The client then reads the
  * whole list once, and later only the pieces that can still contain live elections.
+ *
+ * Pages, desk and commands begin with a *selection* (`core/ledger/proofs/selection.ts`), also merged
+ * from two peers. With fewer answers they read the list as above, so that one peer cannot hide an election.
  */
 import { ok, type Refusal, type Result, refuse } from '../../core/base/index.ts'
 import {
@@ -13,6 +16,8 @@ import {
   type ElectionSummary,
   hasEnded,
   LIVE_FROM,
+  NEWEST_MAX,
+  selectionFrom,
   verifyListed,
 } from '../../core/ledger/index.ts'
 import { encodeElectionsRequest } from '../../network/index.ts'
@@ -24,7 +29,7 @@ import {
   READ_PEERS,
   WHOLE_LIST_MAX,
 } from '../limits.ts'
-import type { Peers, Question } from '../peers.ts'
+import type { Answers, Peers, Question } from '../peers.ts'
 import { askCertified, askNewest, checkProof, credible, type Proved, type Reader } from '../reads.ts'
 
 interface ProvenElection {
@@ -34,7 +39,7 @@ interface ProvenElection {
 }
 
 /** A piece of the election list, in the list's order, and the length of the whole list. */
-interface Piece {
+export interface ListPiece {
   readonly entries: readonly ProvenElection[]
   readonly length: number
 }
@@ -55,7 +60,7 @@ const longLists = new WeakMap<Peers, LongList>()
  * Reads the election list, starting at position `from`. Returns it with the head that certifies the last
  * piece.
  */
-export async function askForList(reader: Reader, from: number): Promise<Proved<Piece>> {
+export async function askForList(reader: Reader, from: number): Promise<Proved<ListPiece>> {
   const long = longLists.get(reader.peers) ?? { length: 0, scanned: 0, live: [] }
   if (long.length - from <= WHOLE_LIST_MAX) {
     const whole = await readToEnd(reader, from)
@@ -70,13 +75,60 @@ export async function askForList(reader: Reader, from: number): Promise<Proved<P
   return { head: newest.head, value: { entries: [...older, ...entries], length } }
 }
 
+/** Reads a selection of the list; see `selectionFrom` for `newest`. The result may have further elections. */
+export async function askForSelection(reader: Reader, newest: number): Promise<Proved<ListPiece>> {
+  if (newest > NEWEST_MAX) return askForList(reader, 0)
+  const pieces: Proved<ListPiece>[] = []
+  for (let from = 0; from < Number.POSITIVE_INFINITY; ) {
+    let isRefused = false
+    const ofOlderNode = async (): Promise<never> => {
+      isRefused = true
+      throw new Error('lists no selection')
+    }
+    const question = { ...pieceQuestion(reader, selectionFrom(newest) + from), ofOlderNode }
+    const answered = await askCertified(reader, question, READ_PEERS)
+    const answers = isRefused && answered.answers.length === 0 ? [] : credible(reader, answered)
+    if (!rulesOutHiding(reader, answered)) return askForList(reader, 0)
+    pieces.push(...answers)
+    from = Math.min(...answers.filter(({ value }) => !isAtEnd(value)).map(({ value }) => endOf(value)))
+  }
+  // A peer that is behind does not vouch for the elections that were drafted since.
+  const lengths = pieces.map(({ value }) => value.length)
+  const shortest = Math.min(...lengths)
+  if (shortest < Math.max(...lengths)) pieces.push(await askForList(reader, Math.max(0, shortest - 1)))
+  return merged(pieces)
+}
+
+/** Whether no single peer can have kept an election out of these answers. */
+function rulesOutHiding(
+  { light, peers }: Reader,
+  { answers, lies, silent }: Answers<Proved<ListPiece>>,
+): boolean {
+  if (answers.length !== 1) return answers.length >= READ_PEERS
+  const { entries, length } = answers[0]!.value.value
+  if (entries.length === length) return true
+  // A lone validator could certify any list, and the only node of a page could change the page itself.
+  const isAlone = light.head().validators.length === 1 || (light.hasOwnNode && peers.addresses().length === 1)
+  return isAlone && lies.length + silent.length === 0
+}
+
+/** Returns all elections of these pieces, each as the newest piece has it. */
+function merged(pieces: readonly Proved<ListPiece>[]): Proved<ListPiece> {
+  const oldestFirst = [...pieces].sort((a, b) => a.head.header.height - b.head.header.height)
+  const found = new Map(
+    oldestFirst.flatMap(({ value }) => value.entries.map((one) => [one.place, one] as const)),
+  )
+  const { head, value } = oldestFirst.at(-1)!
+  return { head, value: { ...value, entries: [...found.values()].sort((a, b) => a.place - b.place) } }
+}
+
 /** Reads the whole list, however long it is. */
-export function askForWholeList(reader: Reader): Promise<Proved<Piece>> {
+export function askForWholeList(reader: Reader): Promise<Proved<ListPiece>> {
   return readToEnd(reader, 0, Number.POSITIVE_INFINITY)
 }
 
 /** Reads consecutive pieces. Stops early if the rest of the list has more than `most` elections. */
-async function readToEnd(reader: Reader, from: number, most = WHOLE_LIST_MAX): Promise<Proved<Piece>> {
+async function readToEnd(reader: Reader, from: number, most = WHOLE_LIST_MAX): Promise<Proved<ListPiece>> {
   const entries: ProvenElection[] = []
   for (;;) {
     const { head, value } = await askNewest(reader, pieceQuestion(reader, from + entries.length))
@@ -126,7 +178,7 @@ async function scanForLive(reader: Reader, long: LongList): Promise<readonly Pro
   }
 }
 
-function pieceQuestion(reader: Reader, from: number): Question<Proved<Piece>> {
+function pieceQuestion(reader: Reader, from: number): Question<Proved<ListPiece>> {
   return {
     protocol: 'elections',
     request: encodeElectionsRequest({ from }),
@@ -150,14 +202,14 @@ function verifyPiece(
   { header }: SignedHead,
   from: number,
   proofs: readonly Uint8Array[],
-): Result<Piece, Refusal> {
+): Result<ListPiece, Refusal> {
   const entries: ProvenElection[] = []
-  const isOfLive = from >= LIVE_FROM
-  let [next, length] = [isOfLive ? from - LIVE_FROM : from, 0]
+  const isOfLive = Math.floor(from / LIVE_FROM) === 1
+  let [next, length] = [from % LIVE_FROM, 0]
   for (const bytes of proofs) {
     const proof = decodeSummaryProof(bytes)
     if (!proof.ok) return proof
-    const place = isOfLive ? Math.max(next, proof.value.outline?.index ?? 0) : next
+    const place = from >= LIVE_FROM ? Math.max(next, proof.value.outline?.index ?? 0) : next
     const listed = verifyListed(header.stateRoot, place, proof.value)
     if (!listed.ok) return listed
     const { election, administrator } = listed.value
@@ -175,11 +227,11 @@ function verifyPiece(
 }
 
 /** Returns the position after the last election of a piece. */
-function endOf({ entries }: Piece): number {
+function endOf({ entries }: ListPiece): number {
   return (entries.at(-1)?.place ?? -1) + 1
 }
 
-function isAtEnd(piece: Piece): boolean {
+function isAtEnd(piece: ListPiece): boolean {
   return endOf(piece) >= piece.length
 }
 

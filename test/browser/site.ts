@@ -38,7 +38,8 @@ export function policyOf(peers: readonly string[]): string {
 /** Serves the files at a free port of this machine. */
 export async function serve(files: Files, policy: string): Promise<Site> {
   const server = createServer((request, response) => {
-    const file = Object.hasOwn(files, request.url ?? '') ? files[request.url ?? ''] : undefined
+    const path = (request.url ?? '').replace(/\?lang=\w+$/, '')
+    const file = Object.hasOwn(files, path) ? files[path] : undefined
     response.setHeader('content-security-policy', policy)
     response.setHeader('x-content-type-options', 'nosniff')
     response.setHeader('referrer-policy', 'no-referrer')

@@ -41,7 +41,8 @@ export function defineElection(program: Command): void {
   election
     .command('list')
     .network()
-    .description('list all elections of the network, certified by a quorum')
+    .description('list the elections of the network, certified by a quorum')
+    .option('--all', 'also list the elections that ended long ago, as --json always does')
     .examples('psephos election list --home ./town/node-1')
     .runs(async () => (await import('./read.ts')).runList)
   election

@@ -55,12 +55,19 @@ import type { Context } from '../context.ts'
 import { runPapersResult, runShowPapers } from '../series/election.ts'
 import { declareAdvice } from './declare-advice.ts'
 
-export async function runList(options: NetworkOptions, context: Context): Promise<void> {
+/** Number of newest elections that the list has, however long ago they ended. */
+const LISTED_NEWEST = 50
+
+export async function runList(
+  options: NetworkOptions & { readonly all?: boolean },
+  context: Context,
+): Promise<void> {
+  const isWhole = options.all === true || context.isJson
   const { elections, administrators, height, omitted, exchanges } = await withNetwork(
     options,
     context,
     async ({ client }) => {
-      const list = await client.elections()
+      const list = await (isWhole ? client.elections() : client.currentElections(LISTED_NEWEST))
       const exchanges = await checkedExchangesAmong(list, async (uuid) => {
         const read = await asResult(client.election(uuid))
         return read.ok ? read.value.record.draft.questions : undefined
@@ -88,7 +95,7 @@ export async function runList(options: NetworkOptions, context: Context): Promis
     omitted === 0
       ? `\nThis list is complete, as certified at height ${height}.`
       : `\nThis list leaves out ${omitted} older elections that have ended. ` +
-          'psephos election show ID shows any of them.',
+          (isWhole ? 'psephos election show ID shows any of them.' : 'Add --all to see them.'),
   )
   const views = elections.map((election) => {
     const { uuid, name, phase, roll, course, ballots, voted } = election

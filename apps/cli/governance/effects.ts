@@ -64,7 +64,7 @@ async function blockedBy(
   if (!removes || !applies('successors', version) || applies('vacantSeats', version)) return []
   const amendments = [...read.amendments, { measure, decided: read.height, isAccepted: true }]
   const blocked: ElectionRecord[] = []
-  for (const summary of (await client.elections()).elections) {
+  for (const summary of (await client.currentElections(1)).elections) {
     if (hasEnded(summary) && !(summary.ending && statusOf(summary) === 'tallied')) continue
     const { record } = await client.election(summary.uuid)
     const { registrars, registrarThreshold, questions } = record.draft

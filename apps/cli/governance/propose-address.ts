@@ -82,7 +82,7 @@ async function pageLines(
 ): Promise<readonly string[]> {
   const [before] = validatorPages([own])
   if (before === undefined || before === validatorPages([{ addresses }])[0]) return []
-  const unfinished = (await client.elections()).elections.filter(isBeforeCount)
+  const unfinished = (await client.currentElections()).elections.filter(isBeforeCount)
   return [
     `The pages leave ${before}. When the node restarts, letters and e-mails that lead there stop working,`,
     'and so do the keys and ballots that voters have stored in their browsers.',

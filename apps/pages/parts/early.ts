@@ -9,8 +9,8 @@ import { type Fetch, post, questionPath, webAddress } from '../../../network/que
 
 /** The number of hosts that get the early request. An election is first read from the own node alone. */
 const HOSTS = 2
-/** The request body that asks for the first page of the list of elections. */
-const FIRST_ELECTIONS = new Uint8Array(8)
+/** The request body that asks for the current elections: `selectionFrom(0)` in SSZ. */
+const CURRENT_ELECTIONS = Uint8Array.of(0, 0, 0, 0, 2, 0, 0, 0)
 
 /** A request that was sent early, with its answer and the controller that aborts it. */
 interface Asked {
@@ -30,7 +30,7 @@ export function askEarly(
   base: string = document.baseURI,
 ): Fetch {
   const asked = new Map<string, Asked>()
-  const question = election === undefined ? FIRST_ELECTIONS : new TextEncoder().encode(election)
+  const question = election === undefined ? CURRENT_ELECTIONS : new TextEncoder().encode(election)
   const path = questionPath(network.slice(0, 16), election === undefined ? 'elections' : 'election')
   for (const host of hosts.slice(0, election !== undefined && hosts[0] === OWN_HOST ? 1 : HOSTS)) {
     const url = `${webAddress(new URL(host, base).href)}${path}`

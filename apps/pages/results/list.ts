@@ -1,5 +1,5 @@
 /**
- * Lists all elections on the network, grouped by their state. A poll or a series appears as one entry.
+ * Lists the elections on the network, grouped by their state. A poll or a series appears as one entry.
  */
 import { exchangesAmong } from '../../../core/election/internal.ts'
 import type { Series } from '../../../core/election/rules/index.ts'
@@ -76,8 +76,8 @@ export interface ListedVote {
   readonly exchanges: readonly string[]
 }
 
-/** Draws the list of elections. */
-export function listScreen(words: Words, listed: Listed): Screen {
+/** Draws the list of elections. `more` is the address of a longer list, if this one leaves some out. */
+export function listScreen(words: Words, listed: Listed, more?: string): Screen {
   const { texts } = words
   if (listed.elections.length === 0)
     return { title: texts.elections, body: [element('p', {}, texts.noElection)] }
@@ -95,8 +95,12 @@ export function listScreen(words: Words, listed: Listed): Screen {
     )
   })
   const recountLink = element('p', {}, element('a', { href: '#recount' }, texts.recount.fileHeading))
+  const earlier = more && element('p', {}, element('a', { id: 'earlier', href: more }, texts.earlier))
   const search = entries.length >= SEARCHED_FROM && searchField(words, lists)
-  return { title: texts.elections, body: [element('p', {}, texts.about), search, ...lists, recountLink] }
+  return {
+    title: texts.elections,
+    body: [element('p', {}, texts.about), search, ...lists, earlier, recountLink],
+  }
 }
 
 /** Returns the entries, newest first. An exchange is part of its election's entry. */

@@ -21,6 +21,7 @@ import {
   isSeriesId,
   membershipOf,
   memberUuid,
+  NEWEST_MAX,
   seriesIdIn,
   statusOf,
 } from '../../../core/ledger/index.ts'
@@ -60,19 +61,33 @@ function liveOf(id: string, reads: readonly CertifiedElection[]): Live {
   }
 }
 
-/** Reads an election, a poll or a series, or the list of all elections if the id is empty. */
-export async function observe({ client }: Network, id: string, words: () => Words): Promise<Observed> {
+/** Number of newest elections that the list has at first, however long ago they ended. */
+const LISTED_NEWEST = 20
+
+/** Reads an election, a poll or a series. If the id is empty, reads the list with the `place` newest. */
+export async function observe(
+  { client }: Network,
+  id: string,
+  words: () => Words,
+  place?: string,
+): Promise<Observed> {
   if (id === '') {
-    const [listed, genesis] = await Promise.all([client.elections(), client.genesis()])
+    const newest = Math.max(LISTED_NEWEST, Number(place) || 0)
+    const [listed, genesis] = await Promise.all([client.currentElections(newest), client.genesis()])
     const exchanges = await checkedExchangesAmong(listed, async (uuid) => {
       const read = await asResult(client.election(uuid))
       return read.ok ? read.value.record.draft.questions : undefined
     })
     await learnSeries(client, listed.elections)
+    const more = `#/${2 * Math.max(newest, listed.elections.length)}`
     const draw: Draw = () => {
       // The translations of the election that was read last must not apply to other names.
       setTranslations({})
-      const screen = listScreen(words(), { ...listed, exchanges, series: knownSeries })
+      const screen = listScreen(
+        words(),
+        { ...listed, exchanges, series: knownSeries },
+        listed.omitted > 0 && newest <= NEWEST_MAX ? more : undefined,
+      )
       return withLoneWarning(screen, words(), genesis)
     }
     return { draw, live: { subjects: [''], height: listed.height } }

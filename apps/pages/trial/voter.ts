@@ -51,7 +51,7 @@ export function createTrialVoter(file: () => TrialFile, own: OwnBallots): Voters
     // A trial has only one voting code, so all ballots have the same owner.
     ownerOf: () => 'trial',
     methodOf: (question: TrialQuestion) => question.method,
-    elections: async () => file().elections.map(({ uuid, name }) => ({ uuid, name, ...OPEN })),
+    currentElections: async () => file().elections.map(({ uuid, name }) => ({ uuid, name, ...OPEN })),
     ballotOf,
     lookUp: async (voter) => ({ election: await election(voter.election), status: await ballotOf(voter) }),
     prepare: async ({ election: uuid, answers }) => preparedBallot(uuid, JSON.stringify(answers)),

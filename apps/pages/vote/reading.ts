@@ -75,7 +75,7 @@ export async function addCount(visit: Visit, elections: readonly Election[]): Pr
  * cancelled lately. A series is one entry. Returns the id if that list has exactly one.
  */
 export async function onlyElection(visit: Visit, voter: VotersClient): Promise<string | undefined> {
-  const listed = await voter.elections()
+  const listed = await voter.currentElections()
   visit.exchangeHints = listed.flatMap(({ exchangeFor }) => exchangeFor ?? [])
   const all = listed.filter(({ exchangeFor }) => exchangeFor === undefined)
   const ready = all.filter(({ status }) => status === 'frozen')
@@ -88,12 +88,15 @@ export async function onlyElection(visit: Visit, voter: VotersClient): Promise<s
   const current = open.length > 0 ? [...open, ...waiting] : ready
   // If the site has enrolment desks, list drafts too, because voters enrol before the election opens.
   const live = visit.enrolments?.hasDesks === true ? all.filter(isBeforeCount) : current
-  const since = Date.now() - CANCELLED_LISTED_MS
-  const cancelled = all.filter(
-    ({ cancelledAt = 0, successor }) => cancelledAt > since && successor === undefined,
-  )
-  visit.elections = await withSeriesJoined(voter, live.length > 0 ? live : cancelled)
+  visit.elections = await withSeriesJoined(voter, live.length > 0 ? live : await cancelledLately(voter))
   return visit.elections.length === 1 ? visit.elections[0]?.uuid : undefined
+}
+
+async function cancelledLately(voter: VotersClient): Promise<readonly ListedElection[]> {
+  const since = Date.now() - CANCELLED_LISTED_MS
+  return (await voter.currentElections(1)).filter(
+    ({ cancelledAt = 0, successor, exchangeFor }) => cancelledAt > since && !successor && !exchangeFor,
+  )
 }
 
 /** Replaces the members of each series with one entry that has the series' id and name. Sorts by name. */

@@ -8,6 +8,8 @@ import type { Visit, VotersClient } from './visit.ts'
 
 /** Maximum number of other elections to search. Each election takes one or two requests to the network. */
 const SEARCHED_MAX = 20
+/** Number of newest elections to list for the search. Some of them have no ballots. */
+const LISTED_NEWEST = 2 * SEARCHED_MAX
 
 /** Whether an election can have ballots. A listed one has `cancelledAt` only if it had a roll. */
 function mayHaveBallots(election: ListedElection): boolean {
@@ -26,7 +28,7 @@ export async function searchVotes<T>(
   const chosen = visit.election?.uuid
   const found = chosen === undefined ? undefined : await ask(voter, chosen)
   if (found !== undefined) return found
-  const others = (await voter.elections())
+  const others = (await voter.currentElections(LISTED_NEWEST))
     .filter((one) => one.uuid !== chosen && one.exchangeFor === undefined && mayHaveBallots(one))
     .reverse()
   for (const { uuid } of others.slice(0, SEARCHED_MAX)) {

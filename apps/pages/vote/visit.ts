@@ -90,7 +90,7 @@ export type Wanted = string | undefined | (() => Promise<string | undefined>)
 /** The methods of the client that the page uses. */
 export type VotersClient = Pick<
   Voter,
-  | 'elections'
+  | 'currentElections'
   | 'election'
   | 'ballotOf'
   | 'lookUp'

@@ -17,6 +17,7 @@ import type { ElectionRecord } from '../types.ts'
 import { proveNoElection, verifyNoElections } from './absence.ts'
 import type { SummaryProof } from './answers.ts'
 import { type ElectionSummary, proveOutline, SUMMARY_FIELDS, verifyOutline } from './outline.ts'
+import { currentIndexes, recentIndexes } from './selection.ts'
 
 export interface Listed {
   readonly length: number
@@ -30,6 +31,14 @@ export interface Listed {
  * earlier releases refuse such a request.
  */
 export const LIVE_FROM: number = 2 ** 32
+
+/**
+ * Returns the number to add to the start position to ask for a selection (selection.ts): the current
+ * elections if `newest` is 0, and otherwise the recent ones. Nodes of earlier releases refuse such a request.
+ */
+export function selectionFrom(newest: number): number {
+  return (2 + newest) * LIVE_FROM
+}
 
 /**
  * The index of `administrator` among a record's fields. The SSZ root of a 32-byte key is the key itself, so
@@ -57,13 +66,19 @@ export function* proveListing(state: State, from: number): Generator<SummaryProo
 }
 
 /**
- * Yields the positions of the elections to list. A list of live elections always ends with the network's last
- * election, even if that election is not live. This tells the client that the answer ends there.
+ * Yields the positions of the elections to list. A selection always ends with the network's last election,
+ * even if that election is not selected. This tells the client that the answer ends there.
  */
-function* placesFrom({ inside: { elections, live } }: State, from: number): Generator<number> {
+function* placesFrom(state: State, from: number): Generator<number> {
+  const { elections, live } = state.inside
   const last = elections.length - 1
-  if (from < LIVE_FROM) for (let place = from; place <= last; place++) yield place
-  else yield* [...live.filter((place) => place < last), last].filter((place) => place >= from - LIVE_FROM)
+  const kind = Math.floor(from / LIVE_FROM)
+  if (kind === 0) {
+    for (let place = from; place <= last; place++) yield place
+    return
+  }
+  const selected = kind === 1 ? live : kind === 2 ? currentIndexes(state) : recentIndexes(state, kind - 2)
+  yield* [...selected.filter((place) => place < last), last].filter((place) => place >= from % LIVE_FROM)
 }
 
 /** Verifies a proof of the election at index `place`, or a proof that the state has no elections at all. */

@@ -1,8 +1,10 @@
 /** Fills a chain with thousands of elections, at the lowest cost. */
+
 import { strict as assert } from 'node:assert'
 import { base58Digits } from '../../../core/election/index.ts'
 import { buildBlock, type ElectionDraft, type Transaction } from '../../../core/ledger/index.ts'
-import { aDraft, commit, inputsOf, keyOf, type TestChain } from './ledger-builders.ts'
+import { RECENT_MS } from '../../../core/ledger/proofs/selection.ts'
+import { aDraft, commit, extend, inputsOf, keyOf, type TestChain } from './ledger-builders.ts'
 
 /** Returns drafts without valid signatures. Their uuids are the numbers from `first` on. */
 export function numberedDrafts(
@@ -24,4 +26,11 @@ export function fill(chain: TestChain, drafts: readonly Transaction[]): void {
   const { block, execution, rejected } = buildBlock(chain.state, drafts, chain.state.head.time + 100, inputs)
   assert.equal(block.transactions.length, drafts.length, rejected[0]?.rejection.detail ?? 'all drafts fit')
   commit(chain, block, execution, drafts)
+}
+
+/** Adds drafts that are abandoned, and lets so much time pass that no ended election is recent. */
+export function addOldElections(chain: TestChain, count: number): void {
+  const { time } = chain.state.head
+  fill(chain, numberedDrafts(0, count, { name: 'Old vote', opensAt: time + 5000, closesAt: time + 6000 }))
+  for (const later of [5000, 6000, 2 * RECENT_MS]) extend(chain, [], time + later)
 }

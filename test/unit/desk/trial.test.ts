@@ -111,7 +111,7 @@ describe('the stand-in for the client', () => {
   const voter = createTrialVoter(() => ({ elections: [election], code: TRIAL_CODE }), own)
 
   it('knows the draft as an open election, and only the false code', async () => {
-    assert.deepEqual(await voter.elections(), [
+    assert.deepEqual(await voter.currentElections(), [
       { uuid: 'trial', name: DRAFT.name, phase: 'open', status: 'open' },
     ])
     assert.equal((await voter.election('trial')).phase, 'open')

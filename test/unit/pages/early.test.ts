@@ -5,6 +5,7 @@
 import assert from 'node:assert/strict'
 import { askEarly } from '../../../apps/pages/parts/early.ts'
 import { toHex } from '../../../core/base/index.ts'
+import { selectionFrom } from '../../../core/ledger/index.ts'
 import { createHttpTransport } from '../../../network/http/transport.ts'
 import {
   ANSWER_TYPE,
@@ -69,7 +70,7 @@ describe('an early question', () => {
   it('without an election asks for the list', async () => {
     const network = aNetwork()
     const send = askEarly(SITE, undefined, network.send, PAGE)
-    const request = encodeElectionsRequest({ from: 0 })
+    const request = encodeElectionsRequest({ from: selectionFrom(0) })
     assert.equal(await answerTo(send, 'https://b.example/', 'elections', request), 2)
   })
 

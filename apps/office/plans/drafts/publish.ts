@@ -103,12 +103,16 @@ export async function keepTranslations(
 /** Returns the drafts, and the uuids that need not be sent again. */
 async function findEarlierRun(
   { client, key }: Session,
-  { json, content: { drafts, exchanges } }: PublicationPlan,
+  { json, poll, content: { drafts, exchanges } }: PublicationPlan,
 ): Promise<{ readonly drafts: readonly AccompaniedDraft[]; readonly known: ReadonlySet<string> }> {
-  const { elections, administrators } = await client.elections()
+  const { elections, administrators, omitted } = await client.currentElections(1)
   const draft = drafts[0]!
-  if (drafts.length > 1 || exchanges.length > 0 || isRoster({ ...draft, draft }))
-    return { drafts, known: new Set(elections.map(({ uuid }) => uuid)) }
+  if (drafts.length > 1 || exchanges.length > 0 || isRoster({ ...draft, draft })) {
+    const known = new Set(elections.map(({ uuid }) => uuid))
+    // The ledger refuses a draft with the uuid of an old election, but not a poll with that id.
+    if (poll && omitted > 0 && (await unlessUnknown(client.election(poll.id)))) known.add(poll.id)
+    return { drafts, known }
+  }
   // A plain election can have a random uuid, so a run that has left files unsent is found by its content.
   for (const [i, listed] of elections.entries()) {
     const { uuid, name } = listed

@@ -50,7 +50,10 @@ import { byTurns } from '../../../../node/trustee/turns.ts'
 import { type Read, Reads } from './reads.ts'
 
 interface Dependencies {
-  readonly client: Pick<Client, 'elections' | 'election' | 'transaction' | 'submit' | 'genesis'>
+  readonly client: Pick<
+    Client,
+    'elections' | 'currentElections' | 'election' | 'transaction' | 'submit' | 'genesis'
+  >
   /** Only used to schedule reads. */
   readonly clock: Pick<Clock, 'now' | 'setTimer'>
   readonly checkTally: TrusteeBoard['checkTally']
@@ -285,17 +288,21 @@ function mayHaveDuty(election: WithStatus): boolean {
 
 /**
  * Returns a function that lists the elections, to be called once per pass. If the list is long, most calls
- * fetch only the new elections.
+ * fetch only the new elections, and the others only the live ones.
  */
 function listInPasses(
-  client: Pick<Client, 'elections'>,
+  client: Pick<Client, 'elections' | 'currentElections'>,
 ): () => Promise<Result<Awaited<ReturnType<Client['elections']>>, ClientError>> {
   let [total, passes] = [0, 0]
   return async () => {
     const isWhole = total <= ELECTIONS_PIECE_MIN || passes >= WHOLE_LIST_PASSES
     // Start at the last known election rather than after it, because peers refuse a start index beyond the
     // end of the list.
-    const listed = await asResult(client.elections(isWhole ? 0 : total - 1))
+    const listed = await asResult(
+      isWhole && total > ELECTIONS_PIECE_MIN
+        ? client.currentElections()
+        : client.elections(isWhole ? 0 : total - 1),
+    )
     passes = isWhole && listed.ok ? 0 : passes + 1
     if (listed.ok) total = listed.value.total
     return listed

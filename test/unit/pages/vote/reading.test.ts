@@ -11,7 +11,7 @@ async function offered(
 ): Promise<readonly string[]> {
   const visit = {} as Visit
   const voter = {
-    elections: async () => listed.map((one) => ({ ...one, name: one.uuid })),
+    currentElections: async () => listed.map((one) => ({ ...one, name: one.uuid })),
     election: async (name: string) => ({ series: { name } }),
   }
   await onlyElection(visit, voter as unknown as VotersClient)

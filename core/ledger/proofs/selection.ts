@@ -1,0 +1,92 @@
+/**
+ * Selects the elections that a client needs at first, so that its first read does not grow with the network's
+ * age. The state root covers no selection, so clients merge those of two peers. Reads only records.
+ */
+import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
+import { MAX_ELECTORATES } from '../limits.ts'
+import { companionOf } from '../record/companion.ts'
+import { closingOf } from '../record/course.ts'
+import { electorateUuid } from '../record/poll.ts'
+import { pollIdIn } from '../record/poll-id.ts'
+import { memberUuids, seriesIdIn } from '../record/series.ts'
+import { statusOf } from '../record/status.ts'
+import { findEntry, type State } from '../state/state.ts'
+import { elementAt } from '../trees/vector.ts'
+import type { ElectionRecord } from '../types.ts'
+
+// These limits decide only what a node lists, so they are not part of the protocol's `limits.ts`.
+/** How long an ended election stays recent: it may get a corrected copy, and people look for its result. */
+export const RECENT_MS: number = 30 * 86_400_000
+/** Maximum length of a list that is recent as a whole. Its proofs have about 80 kB. */
+export const SHORT_LIST_MAX = 32
+/** Maximum number of elections, from the end of the list, that one request makes a node look through. */
+const RECENT_SCANNED_MAX = 12_288
+/** Maximum number of newest elections that a request can ask for. Finding their relatives takes hashes. */
+export const NEWEST_MAX = 1024
+
+/** Returns the indexes of the live elections, of the originals that they correct, and of their exchanges. */
+export function currentIndexes(state: State): readonly number[] {
+  return withRelated(state, state.inside.live, (record) => linkedUuids(state, record))
+}
+
+/**
+ * Returns the indexes of the live elections, the last `newest` of the list, and those that have ended lately
+ * or await their declaration. A series or poll is never cut.
+ */
+export function recentIndexes(state: State, newest: number): readonly number[] {
+  const { elections, live } = state.inside
+  const { length } = elections
+  const tail = length <= SHORT_LIST_MAX ? length : Math.min(newest, NEWEST_MAX)
+  const indexes = [...live]
+  for (let index = Math.max(0, length - RECENT_SCANNED_MAX); index < length; index++)
+    if (index >= length - tail || isRecent(elementAt(elections, index).record, state.head.time))
+      indexes.push(index)
+  const groups = new Set<string>()
+  return withRelated(state, indexes, (record) => {
+    const { uuid } = record.draft
+    const id = seriesIdIn(uuid) ?? pollIdIn(uuid)
+    if (id === undefined || groups.has(id)) return linkedUuids(state, record)
+    groups.add(id)
+    return [...linkedUuids(state, record), id, ...groupUuids(state, record, id)]
+  })
+}
+
+function isRecent(record: ElectionRecord, now: number): boolean {
+  const { ending, course, draft } = record
+  if (ending !== undefined && statusOf(record) === 'tallied' && !exchangeIn(draft.questions)) return true
+  return (ending?.declaration?.time ?? course?.cancelledAt ?? closingOf(record)) >= now - RECENT_MS
+}
+
+/** Returns the uuids of an election's original, copy and exchanges, or of an exchange's election. */
+function linkedUuids(state: State, record: ElectionRecord): readonly (string | undefined)[] {
+  const { draft, course } = record
+  return [
+    companionOf(record).corrects,
+    course?.successor,
+    exchangeIn(draft.questions)?.election,
+    ...exchangeUuidsWhile(draft.uuid, (uuid) => findEntry(state, uuid) !== undefined),
+  ]
+}
+
+/** Yields the uuids of the members of the series or poll `id`. */
+function* groupUuids(state: State, record: ElectionRecord, id: string): Generator<string> {
+  const { series } = companionOf(record)
+  if (series !== undefined) return yield* memberUuids(id, series)
+  for (let number = 0; number < MAX_ELECTORATES && findEntry(state, electorateUuid(id, number)); number++)
+    yield electorateUuid(id, number)
+}
+
+/** Adds related elections until none is missing, and sorts the indexes. */
+function withRelated(
+  state: State,
+  indexes: readonly number[],
+  relatedTo: (record: ElectionRecord) => readonly (string | undefined)[],
+): readonly number[] {
+  const found = new Set(indexes)
+  for (const index of found)
+    for (const uuid of relatedTo(elementAt(state.inside.elections, index).record)) {
+      const entry = uuid === undefined ? undefined : findEntry(state, uuid)
+      if (entry !== undefined) found.add(entry.index)
+    }
+  return [...found].sort((a, b) => a - b)
+}

@@ -38,7 +38,7 @@ async function withDesks<T>(
   answers: readonly DeskAnswers[],
   use: (addresses: readonly string[]) => Promise<T>,
 ): Promise<T> {
-  const desks = await Promise.all(answers.map(startAnsweringDesk))
+  const desks = await Promise.all(answers.map((one) => startAnsweringDesk(one)))
   try {
     return await use(desks.map(({ address }) => address))
   } finally {

@@ -44,6 +44,7 @@ export function aPaperElection(chain: b.TestChain, options: b.ElectionOptions = 
     questions: [MAYOR],
     ...options.draft,
     ...soon(chain),
+    ...(options.draft?.registrarThreshold === 1 && ONE_SIGNER.draft),
   }
   const uuid = b.anOpenElection(chain, { voters: 6, ...options, draft })
   for (const name of names) b.extend(chain, [b.aStrike(chain, uuid, name, [1, 2, 3, 4, 5])])

@@ -35,7 +35,8 @@ describe('several groups of voters', () => {
   it('are written in the form, which keeps their order and the version of the draft', () =>
     atADesk(async ({ browser }) => {
       const fields = await beginDraft(browser)
-      const saved = await browser.send('draft', { ...fields, ...WRITTEN, ...GROUPS, does: 'save' })
+      await browser.send('draft', { ...fields, ...WRITTEN, ...GROUPS, does: 'save' })
+      const saved = await browser.open(`draft?election=${fields.election}&step=voters`)
       assert.equal(formFields(saved.text).groups, 'Athens\nPiraeus\nMarathon')
       assert.match(saved.text, /value="several" checked/)
       const quiet = { ...formFields(await wholeForm(browser, fields.election)), ...GROUPS, does: 'quietly' }

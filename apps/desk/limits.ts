@@ -65,3 +65,8 @@ export const RELEASE_WITHIN = '72h'
 
 /** Minimum number of electronic ballots for a count. With two, each voter could work out the other's vote. */
 export const LEAST_BALLOTS = 3
+
+/** How long before its opening a corrected copy must be published to keep that opening. */
+export const COPY_LEAD_MIN_MS: number = 2 * 60_000
+/** How long a copy with a new opening leaves the registrars to sign its roll. Without a roll it lapses. */
+export const COPY_LEAD_MS: number = 30 * 60_000

@@ -194,7 +194,7 @@ async function follow({ id, dataset }: HTMLElement): Promise<void> {
   })
   const fields = [...document.querySelectorAll<HTMLInputElement>('main input:not([type=hidden])')]
   for (;;) {
-    await new Promise((resolve) => setTimeout(resolve, FOLLOW_MS))
+    await new Promise((resolve) => setTimeout(resolve, Number(dataset.every ?? FOLLOW_MS)))
     const page = (await look(dataset.follows!)).response as Document | null
     const version = page?.getElementById(id)?.dataset.version
     if (version === undefined || isLeaving) continue

@@ -169,12 +169,9 @@ function* play(
   }
   const copy = aDraftWith({ corrects: uuid }, { ...terms, uuid: COPY, opensAt: hour(3), closesAt: hour(4) })
   const signCopy = published(chain, copy)
-  yield [uuid, ['message']]
   extend(chain, [signCopy(1)])
-  yield [uuid, []]
   yield [copy.uuid, ['roll']]
   extend(chain, [signCopy(2)])
-  yield [uuid, []]
   yield [copy.uuid, ['message']]
 }
 
@@ -235,7 +232,6 @@ describe('an outstanding signature, spare letter or message to voters', () => {
             const due = dueTasks({
               now: chain.state.head.time,
               ...singleMember(election),
-              upcoming: electionCeremony(chain.state, COPY) ? [recordOf(chain, COPY)] : [],
               files,
               registrar,
               nameOf: toHex,
@@ -362,7 +358,7 @@ describe('an outstanding signature, spare letter or message to voters', () => {
                 assert.doesNotMatch(page, /nothing to do/)
                 assert.match(
                   (await browser.open('elections')).text,
-                  new RegExp(`\\): <a href="election\\?election=${uuid}`),
+                  new RegExp(`\\): <a href="election\\?election=${corrects ?? uuid}`),
                 )
               }
             }

@@ -1,5 +1,7 @@
 /** Lets the town's two honest registrars act through the office's plans, as the commands and the desk do. */
 
+import { strict as assert } from 'node:assert'
+import type { TaskId } from '../../apps/desk/model/tasks/task.ts'
 import { isFailure } from '../../apps/office/error.ts'
 import type { Connection } from '../../apps/office/network.ts'
 import { openSession, type Session } from '../../apps/office/offices.ts'
@@ -19,6 +21,7 @@ import { loadVoterRegister } from '../../apps/office/register/codes/voter-regist
 import { type ElectionRecord, type PaperTotals, pilesOf, seatOf } from '../../core/ledger/index.ts'
 import { aChange, changeOffices } from '../support/ledger/governance-builders.ts'
 import { keyOf, privateKeyOf } from '../support/ledger/ledger-builders.ts'
+import type { ReadTasks } from './desks.ts'
 import { CHOICES, type Contest, type Person, sums, type Vote } from './people.ts'
 import { credentialOf, marksOf, type Place, type Ward } from './ward.ts'
 
@@ -28,10 +31,31 @@ export interface Office extends Place {
   readonly tell: (line: string) => void
   /** Runs before each signature, so that others can interfere. */
   readonly meanwhile: () => void
+  /** Undefined if the run leaves the desks out. */
+  readonly tasksOf: ReadTasks | undefined
 }
 
 const REASON = 'The board has decided so'
 const REPORTER = { progress: () => {}, warn: () => {}, signal: () => new AbortController().signal }
+
+/**
+ * The tasks that can lead to each act, by its first word. A clerk thinks of an act that is not `isDue` without
+ * the desk, so only the second signature needs a task. The desk asks for totals and strikes before a release.
+ */
+const TASKS: Readonly<Record<string, { readonly ids: readonly TaskId[]; readonly isDue?: true }>> = {
+  strike: { ids: ['paper'] },
+  take: { ids: ['requests'] },
+  replace: { ids: ['requests'] },
+  remove: { ids: ['requests'] },
+  cancel: { ids: ['correction', 'requests'] },
+  sign: { ids: ['correction'], isDue: true },
+  carry: { ids: ['paper'], isDue: true },
+  state: { ids: ['totals'], isDue: true },
+  restate: { ids: ['totals'] },
+  release: { ids: ['release', 'totals', 'paper'], isDue: true },
+  declare: { ids: ['declare', 'lot'], isDue: true },
+  seat: { ids: ['successor'], isDue: true },
+}
 
 /** Each act returns whether psephos took the signatures. */
 export class Clerks {
@@ -57,11 +81,18 @@ export class Clerks {
     sign: (session: Session, index: number) => Promise<unknown>,
     names = this.#names,
   ): Promise<boolean> {
-    const { tell, meanwhile } = this.#office
+    const { tell, meanwhile, network, tasksOf } = this.#office
+    const { ids = [], isDue } = TASKS[act.split(' ')[0]!] ?? {}
     try {
       for (const [index, name] of names.entries()) {
         meanwhile()
+        const [tasks, before] = [await tasksOf?.(name), network.time]
         await sign(await this.#session(name), index)
+        if (tasks && network.time > before && (isDue || index > 0))
+          assert.ok(
+            ids.some((id) => tasks.includes(id)),
+            `no task: ${name} can ${act}, but has only [${tasks}]`,
+          )
       }
       tell(`The clerks ${act}.`)
       return true
@@ -124,10 +155,13 @@ export class Clerks {
   async stateTotals(ward: Ward, votes: readonly Vote[]): Promise<void> {
     const { network, setting } = this.#office
     const totals = totalsOf(setting.contest, votes)
-    const isSigned = await this.#each(`state ${votes.length} paper ballots in ${ward.uuid}`, (session) => {
-      const plan = planTotals(network.record(ward.uuid), session.key.publicKey, totals, network.time)
-      return signTotals(approved(plan), session)
-    })
+    const isSigned = await this.#each(
+      `${ward.stated ? 'restate' : 'state'} ${votes.length} paper ballots in ${ward.uuid}`,
+      (session) => {
+        const plan = planTotals(network.record(ward.uuid), session.key.publicKey, totals, network.time)
+        return signTotals(approved(plan), session)
+      },
+    )
     if (isSigned) ward.stated = votes
   }
 
@@ -151,10 +185,16 @@ export class Clerks {
   }
 
   /** Cancels elections, or voids their result. */
-  cancel(wards: readonly Ward[]): Promise<boolean> {
+  cancel(wards: readonly Ward[], reason: string = REASON): Promise<boolean> {
     return this.#request(`cancel ${wards.map(({ uuid }) => uuid).join(', ')}`, ({ key }) =>
-      planChange(this.#records(wards), { kind: 'cancel' }, REASON, key),
+      planChange(this.#records(wards), { kind: 'cancel' }, reason, key),
     )
+  }
+
+  /** Fails unless the administrator's desk asks for the copy of a cancelled election. */
+  async expectCorrection(): Promise<void> {
+    const tasks = await this.#office.tasksOf?.(this.#names[0]!)
+    assert.ok(tasks?.includes('correction') ?? true, 'no task: the administrator can publish a copy')
   }
 
   /** Publishes and signs the roll of a corrected copy. */

@@ -5,6 +5,7 @@ import { createDice } from '../simulator/dice.ts'
 import { cheat } from './cheat.ts'
 import { Clerks } from './clerks.ts'
 import { count } from './counting.ts'
+import { desksOf } from './desks.ts'
 import {
   checkCauses,
   checkWithheld,
@@ -30,9 +31,14 @@ export interface Run {
 }
 
 /** Runs a seed. Runs in one process may share their `folder`, but must not overlap. */
-export async function runTown(seed: number, hasOldRules: boolean, folder: string): Promise<Run> {
+export async function runTown(
+  seed: number,
+  hasOldRules: boolean,
+  folder: string,
+  hasDesks = true,
+): Promise<Run> {
   const story: string[] = []
-  const town = await foundTown(seed, hasOldRules, folder, (line) => story.push(line))
+  const town = await foundTown(seed, hasOldRules, folder, hasDesks, (line) => story.push(line))
   const { now } = Date
   // The clerks' computers have the time of the network.
   Date.now = () => town.network.time
@@ -50,6 +56,7 @@ async function foundTown(
   seed: number,
   hasOldRules: boolean,
   folder: string,
+  hasDesks: boolean,
   tell: (line: string) => void,
 ): Promise<Town> {
   const dice = createDice(`town ${seed}`)
@@ -68,7 +75,9 @@ async function foundTown(
     tell(`(${event})`)
     return true
   }
-  const clerks = new Clerks({ ...place, connection: await network.connect(), tell, meanwhile })
+  const connection = await network.connect()
+  const tasksOf = hasDesks ? desksOf(folder, connection, wards) : undefined
+  const clerks = new Clerks({ ...place, connection, tell, meanwhile, tasksOf })
   const mood = { favourite: dice.pick(CHOICES[setting.contest]), lead: dice.pick([0, 0, 0.3, 0.6]) }
   return { ...place, dice, wards, clerks, mood, events, happens }
 }

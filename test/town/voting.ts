@@ -100,7 +100,10 @@ async function stealLetter(town: Town, ward: Ward): Promise<void> {
 }
 
 async function correct(town: Town, index: number): Promise<void> {
-  assert.ok(await town.clerks.cancel([town.wards[index]!]), 'a faulty paper cannot be cancelled')
+  assert.ok(
+    await town.clerks.cancel([town.wards[index]!], 'Correction: Vos → Voss'),
+    'a faulty paper cannot be cancelled',
+  )
   await repeat(town, index, town.happens('paper ballots that a copy keeps', 0.7))
   awaitOpening(town)
   // All voters are told to vote again.
@@ -114,6 +117,7 @@ async function correct(town: Town, index: number): Promise<void> {
 
 /** Puts a copy in the place of a ward's election that has ended. Online ballots must be cast again. */
 export async function repeat(town: Town, index: number, keepsPaper: boolean): Promise<void> {
+  await town.clerks.expectCorrection()
   const copy = await draftCopy(town, town.wards[index]!)
   for (const person of copy.people) {
     person.online = undefined

@@ -60,8 +60,9 @@ export async function resolveElection(network: NetworkCache, folder: ElectionFol
   const { value: papers, ...ofPapers } = await papersAt(network, folder.uuid)
   if (papers !== undefined) {
     const { sets } = await rollSetsFile(folder).read()
+    const originals = await Promise.all(papers.papers.map(({ record }) => originalsOf(network, record)))
     return {
-      ...paperMembers(papers.id, papers.papers, sets),
+      ...paperMembers(papers.id, papers.papers, sets, originals.flat()),
       voteId: papers.id,
       folder,
       papers,
@@ -83,6 +84,12 @@ export async function voteIdOf(network: NetworkCache, record: ElectionRecord): P
   if (corrects !== undefined) return seriesIdIn(corrects) ?? corrects
   const member = membershipOf(origin)
   return member?.series.kind === 'papers' ? member.id : origin.draft.uuid
+}
+
+/** Returns the id of the copy that holds an election's place, or else the given id. */
+export async function latestUuid(network: NetworkCache, id: string): Promise<string> {
+  const successor = isSeriesId(id) ? undefined : (await network.election(id)).value?.record.course?.successor
+  return successor === undefined ? id : latestUuid(network, successor)
 }
 
 /** Returns the ids under which a vote can have files: its first id, its members and their originals. */
@@ -186,6 +193,7 @@ export function paperMembers<E extends ElectionWithCeremony>(
   id: string,
   papers: readonly E[],
   sets: RollSets,
+  originals: readonly ElectionRecord[] = [],
 ): Members<E> {
   const rank = ({ record, ceremony }: E): number =>
     2 * PROGRESS[statusOf(record)] + Number(ceremony.step === 'done')
@@ -193,11 +201,12 @@ export function paperMembers<E extends ElectionWithCeremony>(
   const records = papers.map(({ record }) => record)
   // A corrected copy has a roll of its own.
   const sharing = records.filter((one) => !isVoid(one) && seriesIdIn(one.draft.uuid) === id)
+  const ended = [...records, ...originals].filter((one) => one.roll && seriesIdIn(one.draft.uuid) === id)
   return {
     kind: 'papers',
     members: papers,
     slowest,
-    ...jointRolls(sharing.length > 0 ? sharing : records, sets),
+    ...jointRolls([sharing, ended].find(({ length }) => length > 0) ?? records, sets),
   }
 }
 

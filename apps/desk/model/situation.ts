@@ -7,9 +7,8 @@ import type { CertifiedElection } from '../../../client/index.ts'
 import { type Refusal, toHex } from '../../../core/base/index.ts'
 import { isUuid } from '../../../core/election/index.ts'
 import {
+  administratorOf,
   companionOf,
-  isUpcoming,
-  isVoid,
   provisionsOf,
   seriesIdIn,
   type WithCompanion,
@@ -28,6 +27,7 @@ import { countedIn, exchangesWithVoters } from '../store/enrolment.ts'
 import { heldOffices, isRemoved } from '../store/keys.ts'
 import { mailsSent } from '../store/mail.ts'
 import { rollHash } from '../store/roll-hash.ts'
+import { afterCorrections } from './changes/aftermath.ts'
 import type { Desk } from './desk.ts'
 import type { DeskElection } from './desk-election.ts'
 import { draftProblems } from './draft.ts'
@@ -102,10 +102,9 @@ export async function loadElection(
     printedDeclaration: (await afterwardsFile(folder).read()).printedDeclaration,
     codeSets: Object.keys(journal.codeSets ?? {}),
     ...(await readFollowUps(desk, published)),
+    ...(await afterCorrections(desk, published)),
     attendance: await attendanceUntil(folder),
   }
-  const listed = recordsOf(published).some(isVoid) ? ((await network!.elections()).value ?? []) : []
-  const upcoming = await Promise.all(listed.filter(isUpcoming).map((one) => network!.election(one.uuid)))
   const motions = kind === 'meeting' ? (await network!.meeting(seriesIdIn(uuid)!)).value?.motions : undefined
   const pollId = slowest && (await pollOfMember(network!, slowest.record))
   const electorates = pollId === undefined ? undefined : (await network!.electorates(pollId)).value
@@ -120,7 +119,7 @@ export async function loadElection(
     hasTie: hasOpenTie(family),
     vacancies: decisions && vacanciesOf(family.all, decisions),
     isRemoved: registrar && offices.value && isRemoved(offices.value, 'registrar', registrar),
-    upcoming: upcoming.flatMap(({ value }) => value?.record ?? []),
+    administratorName: slowest && offices.value?.nameOf('administrator', administratorOf(slowest.record)),
     files,
     originalMaker,
     exchanges: exchanges?.map(({ read }) => read) ?? [],

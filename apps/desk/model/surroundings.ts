@@ -3,10 +3,12 @@
 import { createUuid } from '../../../core/election/index.ts'
 import { applies, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
+import { isChangeable } from '../../office/plans/changes/scope.ts'
 import type { PlanContext } from '../../office/plans/drafts/plan.ts'
 import { loadDraftFiles } from '../../office/reading/drafts/appearance/load.ts'
 import type { DraftSurroundings } from '../../office/reading/drafts/draft-file.ts'
 import { versionIn } from '../../office/risks.ts'
+import { fieldsIn } from '../store/draft.ts'
 import { heldKey } from '../store/keys.ts'
 import type { Desk } from './desk.ts'
 
@@ -49,6 +51,11 @@ export async function planContext(desk: Desk, file: unknown, directory: string):
     administrator: held ?? network.members.administrators[0]!.publicKey,
     offices: await network.knownOffices(),
     files: await loadDraftFiles(file, directory),
-    findRecord: async (uuid) => (await network.election(uuid)).value?.record,
+    findRecord: async (uuid) => {
+      const record = (await network.election(uuid)).value?.record
+      // A correction is checked in full before its original is cancelled.
+      const isDoomed = record && uuid === fieldsIn(file).corrects && isChangeable(record, desk.now)
+      return isDoomed ? { ...record, phase: 'abandoned' } : record
+    },
   }
 }

@@ -4,6 +4,7 @@ import { draftLookPage, lookPage } from './appearance/page.ts'
 import { documentPage } from './appearance/shown.ts'
 import { askPage } from './changes/ask.ts'
 import { copyPage } from './changes/copy.ts'
+import { correctionPage } from './changes/correction.ts'
 import { changesPage } from './changes/page.ts'
 import { requestPage } from './changes/request.ts'
 import { closePage } from './closing/page.ts'
@@ -87,6 +88,7 @@ export const PAGES: readonly Page[] = [
   askPage,
   requestPage,
   copyPage,
+  correctionPage,
   trialPage,
   trialLetterPage,
   votersTrialPage,

@@ -74,7 +74,7 @@ describe('several ballot papers at the desk', () => {
       const election = first.election!
       const preview = words(await browser.open(`publish?election=${election}`))
       assert.doesNotMatch(preview, /This is ballot paper/)
-      assert.match(preview, /1 of 2 Who gets it: All voters Bridge.*2 of 2 Who gets it: Ward = 1 North/)
+      assert.match(preview, /Bridge Who gets it: All voters.*North Who gets it: Ward = 1/)
       const tasks = await browser.send('publish', { election, name: WRITTEN.name, passphrase })
       assert.match(tasks.text, /Next: Import the list of voters/)
       const north = memberUuid(tasks.page.split('=')[1]!, 1)

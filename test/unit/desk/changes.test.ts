@@ -115,20 +115,24 @@ describe('changes of plans at the desk', () => {
       const { browser, chain } = scene
       assert.deepEqual(provisionsOf(recordOf(chain, election)), { paper: false, leastBallots: 3 })
       const { text } = await browser.open(`changes?election=${election}`)
-      assert.deepEqual(text.match(/(?<=act=)\w+/g), ['correct', 'draft'])
+      assert.deepEqual(text.match(/(?<=act=)\w+/g), ['draft'])
+      assert.match(text, /Correct a mistake/)
       const withdrawn = await ask(browser, { election, act: 'correct' })
       assert.match(withdrawn.text, /The administrator withdrew this election.*A &lt;storm&gt;/s)
       assert.doesNotMatch(withdrawn.text, /Letters stay valid/)
       const { copy = '' } = formFields(withdrawn.text)
       await browser.send('copy', { election, copy })
-      assert.equal(formFields((await browser.open(`changes?election=${election}`)).text).copy, copy)
+      assert.equal(
+        formFields((await browser.send('copy', { election, copy: 'X'.repeat(14) })).text).election,
+        copy,
+      )
       assert.match(
         (await browser.open(`rules?election=${copy}`)).text,
         /corrected copy of.*cannot be extended/s,
       )
       await publish(browser, copy)
       assert.equal(companionOf(recordOf(chain, copy)).corrects, election)
-      assert.match((await browser.open('elections')).text, /Cancelled/)
+      assert.doesNotMatch((await browser.open('elections')).text, new RegExp(`Cancelled|${copy}`))
       assert.doesNotMatch(Object.keys((await aCopyOf(scene, copy)).stored()).join(), /trustee|registrar/i)
     }))
 
@@ -184,7 +188,7 @@ describe('changes of plans at the desk', () => {
   it('offer a later and an earlier end apart, each with its own times', () =>
     withPublished({ ...LATER, 'has-earliest': 'yes', leastVoters: '3' }, async ({ browser }, election) => {
       const { text } = await browser.open(`changes?election=${election}`)
-      assert.deepEqual(text.match(/(?<=act=)\w+/g), ['move', 'correct', 'shorten', 'draft'])
+      assert.deepEqual(text.match(/(?<=act=)\w+/g), ['move', 'shorten', 'draft'])
       for (const wrong of [{ act: 'shorten' }, { 'end-date': dayIn(29) }]) {
         const refused = await browser.send('change', { election, ...MOVE, reason: 'A storm', ...wrong })
         assert.match(refused.text, /end-date-mistake/)

@@ -98,7 +98,7 @@ describe('the review of a draft', () => {
       await browser.send('change', { election: ORIGINAL, act: 'draft', reason: 'Typo', passphrase })
       const corrected = { corrects: ORIGINAL, ...asking('Katherine') }
       const ruled = await review(scene, COPY, { ...corrected, quorum: 'at least 3 voters' })
-      assert.match(visibleHtml(ruled.text), /rules quorum needs.*Ann/s)
+      assert.match(visibleHtml(ruled.text), /Rules of the decision.*<ins>.*3 .*<\/ins>.*Ann/s)
       const plain = await review(scene, COPY, corrected)
       const difference = /original: 1.*<del>.*Kathrine.*<ins>.*Katherine/s
       assert.match(visibleHtml(plain.text), difference)

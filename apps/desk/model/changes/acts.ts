@@ -9,6 +9,7 @@ import {
   faultOfChange,
   hasResult,
   isRoster,
+  membershipOf,
   provisionsOf,
 } from '../../../../core/ledger/index.ts'
 import { registrarIndex } from '../../../office/plans/changes/requests.ts'
@@ -26,6 +27,7 @@ import type { Desk } from '../desk.ts'
 import { recordsOf } from '../members.ts'
 import type { DeskElection } from '../situation.ts'
 import type { Situation } from '../tasks/task.ts'
+import { beginsCorrection } from './reason.ts'
 
 /** The changes as clerks know them, in the order of the menu. `correct` begins like `draft` or `cancel`. */
 export const ACTS = {
@@ -47,9 +49,17 @@ export async function scopeAt({ network }: Desk, election: DeskElection): Promis
 }
 
 /** Returns the act that a registrar's request amounts to; undefined if another page asks for it. */
-export function actOf({ record, request: { change } }: AnyRequested): Act | undefined {
+export function actOf({ record, request, whole }: AnyRequested): Act | undefined {
+  const { change } = request
   const isOnHold = awaitsCount(record)
   if (change.kind === 'cancel' && hasResult(record)) return 'void'
+  // A reason must not make the cancellation of several papers look like the correction of one.
+  if (
+    beginsCorrection(request) &&
+    (whole?.elections ?? 1) === 1 &&
+    membershipOf(record)?.series.kind !== 'meeting'
+  )
+    return 'correct'
   if (change.kind === 'close') return isOnHold ? 'count' : 'close'
   if (change.kind === 'move' && isOnHold) return 'reopen'
   if (change.kind === 'move') return change.to < change.from ? 'shorten' : 'move'

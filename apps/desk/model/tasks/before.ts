@@ -188,8 +188,6 @@ const signatures: Rule = (situation) => {
   // If voters log in, a registrar's enrolment task already shows the missing signatures.
   if (slowest === undefined || (logsIn(situation) && isRegistrar(situation))) return undefined
   const requests = requestsIn(situation, 'roll')
-  // A corrected ballot paper needs a roll of its own.
-  if (acceptedRoll !== undefined && requests.length > 0) return signing('signatures', requests, situation)
   if (slowest.record.draft.registrarThreshold === 1 && !logsIn(situation)) return undefined
   if (acceptedRoll !== undefined) return done('signatures')
   const [request] = requests

@@ -4,6 +4,7 @@ import {
   closingOf,
   countDeadlineOf,
   type ElectionRecord,
+  isBeforeCount,
   isRoster,
   isVoid,
   openingOf,
@@ -58,13 +59,14 @@ export function deadlineOf(
     case 'return-key':
       return next('key', requestDeadline(id, records))
     case 'paper':
-      return next('plain', ...records.map((one) => requestDeadline('strikes', [one])))
+      return next('plain', ...records.filter(isBeforeCount).map((one) => requestDeadline('strikes', [one])))
     case 'letters':
       return next('post', ...records.map(openingOf), ...records.map(closingOf))
     case 'mail':
     case 'remind':
     case 'unreached':
     case 'meeting':
+    case 'finish-change':
     case 'spare-letter':
     case 'tell-voters':
       return next('plain', ...records.map(closingOf))

@@ -1,6 +1,8 @@
 /** The tasks while people vote. */
 
+import { reconciliationOf } from '../../../../client/index.ts'
 import {
+  agreedTotals,
   awaitsCount,
   closingOf,
   type ElectionRecord,
@@ -11,6 +13,7 @@ import {
   provisionsOf,
   statusOf,
   takesBallots,
+  undecidedStrikes,
 } from '../../../../core/ledger/index.ts'
 import { reopenableAmong } from '../../../office/plans/ending/release.ts'
 import { recordsOf } from '../members.ts'
@@ -56,9 +59,14 @@ const paper: Rule = (situation) => {
   if (records.every((one) => isDraft(one) || isVoid(one)) || !isRegistrar(situation)) return undefined
   const { step, waiting: unsent = 0, sent = 0, isChecked } = files.paper ?? {}
   if (hasCountBegun(slowest!.record)) {
-    if (step !== undefined) return todo('paper')
+    // The search for double votes stays possible, but it cannot change a declared result.
+    const search = { ...todo('paper'), isOptional: statusOf(slowest!.record) === 'declared' }
+    if (step !== undefined) return search
     if (unsent + sent === 0) return undefined
-    return isChecked || (unsent === 0 && !mayLackStrikes(records, sent)) ? done('paper') : todo('paper')
+    if (isChecked || (unsent === 0 && !mayLackStrikes(records, sent))) return done('paper')
+    return unsent === 0 && records.every((one) => isVoid(one) || isReconciled(one))
+      ? { ...search, isOptional: true }
+      : search
   }
   if (step === undefined) {
     if (files.allowsPaper === false) return undefined
@@ -71,6 +79,13 @@ const paper: Rule = (situation) => {
   return request && step === 'awaits-others'
     ? waiting('paper', request, situation)
     : { ...todo('paper'), request }
+}
+
+/** Whether the agreed totals have exactly one paper ballot for each strike, and no strike is unfinished. */
+function isReconciled(record: ElectionRecord): boolean {
+  return (
+    undecidedStrikes(record) === 0 && agreedTotals(record)?.ballots === reconciliationOf(record).struckOff
+  )
 }
 
 /** The task of helping voters with wrong check numbers. Voters can also call after the closing. */

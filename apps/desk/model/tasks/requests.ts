@@ -1,7 +1,12 @@
-/** The tasks of signing a change, and the follow-ups of acts that are made. */
-
-import { companionOf } from '../../../../core/ledger/index.ts'
-import { requestsOf, type SignatureRequest, unfinishedMove } from '../../../office/reading/chain/requests.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import {
+  type ElectionRecord,
+  isVoterChange,
+  type MadeChange,
+  madeChanges,
+} from '../../../../core/ledger/index.ts'
+import { type SignatureRequest, unfinishedMove } from '../../../office/reading/chain/requests.ts'
+import { requestId } from '../../../office/reading/chain/standing.ts'
 import { recordsOf } from '../members.ts'
 import { done, isRegistrar, requestsIn, type Situation, signing, type TaskStatus, todo } from './task.ts'
 
@@ -14,24 +19,43 @@ export function requestTasks(situation: Situation): readonly TaskStatus[] {
     if (task !== undefined && tasks.get(key)?.state !== 'todo') tasks.set(key, task)
   }
   const request = isRegistrar(situation) && unfinishedMove(recordsOf(situation), situation.now)
-  return [...tasks.values(), ...(request ? [{ ...todo('finish-move'), request }] : [])]
+  const lags = isRegistrar(situation) && situation.files.lagging?.[0] !== undefined
+  return [
+    ...tasks.values(),
+    ...(lags ? [todo('finish-change')] : []),
+    ...(request ? [{ ...todo('finish-move'), request }] : []),
+  ]
 }
 
 /** Returns an id that the requests of one task share. One spare letter has a request on each ballot paper. */
-export function groupOf({ id }: SignatureRequest, { files }: Situation): string {
-  return files.spareLetters?.get(id)?.requests[0] ?? id
+export function groupOf(request: SignatureRequest, situation: Situation): string {
+  const { id, waiting } = request
+  if (waiting?.whole !== undefined) return toHex(waiting.whole.id)
+  return situation.files.spareLetters?.get(id)?.requests[0] ?? firstAlike(request, recordsOf(situation)) ?? id
+}
+
+/** Finds a made change of a voter on the first paper that has it. Its parts share their block and their reason. */
+function firstAlike(
+  { record, asked }: SignatureRequest,
+  papers: readonly ElectionRecord[],
+): string | undefined {
+  const made = madeChanges(record).find(({ request }) => request === asked)
+  if (made === undefined || !isVoterChange(made.request.change)) return undefined
+  const markOf = ({ time, request }: MadeChange): string =>
+    [time, request.change.kind, request.expiresAt, request.reason].join()
+  const alikeIn = (paper: ElectionRecord) => madeChanges(paper).filter((one) => markOf(one) === markOf(made))
+  const index = alikeIn(record).indexOf(made)
+  const first = papers.map((paper) => alikeIn(paper)[index]).find(Boolean)
+  return first && requestId(first.request)
 }
 
 function taskOf(request: SignatureRequest, situation: Situation): TaskStatus | undefined {
   const { kind, id, record, missing, follows } = request
-  const { files, upcoming = [], now } = situation
+  const { files } = situation
   if (missing > 0)
     return kind === 'change' || kind === 'unstrike' ? signing('requests', [request], situation) : undefined
   if (follows === undefined || (!isRegistrar(situation) && !files.hasDraft)) return undefined
   if (files.spareLetters?.get(id)?.state === 'void') return undefined
-  // While registrars sign a corrected copy, voters need no message. The accepted copy brings its own.
-  const copies = upcoming.filter((one) => companionOf(one).corrects === record.draft.uuid)
-  if (follows === 'tell-voters' && requestsOf(copies, now).some((one) => one.signed.length > 0))
-    return undefined
+  if (kind === 'roll' && files.unnoticed?.includes(record.draft.uuid)) return undefined
   return { ...(files.followedUp?.[record.draft.uuid]?.includes(id) ? done(follows) : todo(follows)), request }
 }

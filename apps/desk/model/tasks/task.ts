@@ -69,6 +69,10 @@ export interface DeskFiles {
   readonly followedUp?: Readonly<Record<string, readonly string[]>>
   /** The acts of a copy's originals whose spare letters are still the voters' codes. */
   readonly inherited?: readonly SignatureRequest[]
+  /** The uuids of the corrected copies of which voters need not hear. */
+  readonly unnoticed?: readonly string[]
+  /** The changes of voters that a corrected paper lacks, by the id of their request on another paper. */
+  readonly lagging?: readonly string[]
   /** The spare letters by request id. They are read only while one must be handed out. */
   readonly spareLetters?: ReadonlyMap<string, SpareLetter> | undefined
   /**
@@ -93,8 +97,7 @@ export interface Situation extends Members {
   readonly vacancies?: readonly VacantSeat[] | undefined
   /** Whether the validators have removed this desk's registrar. */
   readonly isRemoved?: boolean | undefined
-  /** If a member is cancelled: the network's upcoming elections, which can include its corrected copy. */
-  readonly upcoming?: readonly ElectionRecord[]
+  readonly administratorName?: string | undefined
   readonly files: DeskFiles
   /** For a corrected copy: the registrar of this election who published the original's accepted roll. */
   readonly originalMaker?: Uint8Array | undefined

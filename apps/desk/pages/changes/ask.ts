@@ -18,10 +18,11 @@ import {
   standingCandidates,
   subjectsOf,
 } from '../../model/changes/acts.ts'
+import { announcing } from '../../model/changes/reason.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
-import { actions, type Content, link, list, paragraph } from '../frame/components.ts'
+import { actions, type Content, details, link, list, paragraph } from '../frame/components.ts'
 import { button, choices, electionForm, field, hidden, hiddenFields } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import { timeFields, timeFrom } from '../frame/time-fields.ts'
@@ -65,12 +66,11 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   const records = Object.hasOwn(ACTS, act) ? subjectsOf(act, scope, situation) : []
   if (records.length === 0) return { title: t.title, back, body: paragraph(t.refused) }
   const frame = { title: t.acts[act], back }
-  if ((act === 'correct' || act === 'void') && scope.own.length > 1) {
-    const papers = records.map(({ draft }) =>
-      link(linkTo('change', { election: draft.uuid, act }), userText(draft.name)),
-    )
-    return { ...frame, body: list(papers, 'tasks') }
-  }
+  const links = records.map(({ draft }) =>
+    link(linkTo('change', { election: draft.uuid, act }), userText(draft.name)),
+  )
+  const papers = scope.own.length > 1 && list(links, 'tasks')
+  if (papers && (act === 'correct' || act === 'void')) return { ...frame, body: papers }
   const asking = { request, act, records, candidates: standingCandidates(records, scope.isPoll, now) }
   const writing = (errors: FieldErrors): Screen => ({
     ...frame,
@@ -80,11 +80,13 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
       paragraph(t.effects[act === 'shorten' ? 'move' : act]),
       act === 'correct' && lettersOfCopyHtml(texts, situation, records[0]!),
       fieldsOf(asking, errors, form),
+      election.papers && ACTS[act] === 'cancel' && details(texts.correction.onePaper, papers),
     ]),
   })
   if (form === undefined || form.text('does') === 'edit') return writing({})
 
-  const reason = form.text('reason')
+  const typed = form.text('reason')
+  const reason = act === 'correct' && typed !== '' ? announcing(typed, texts.correction.outcome) : typed
   const [intent, fault] = [intentIn(asking, form), faultOfReason(reason)]
   if ('errors' in intent || fault)
     return writing({ ...('errors' in intent && intent.errors), ...(fault && { reason: t[fault] }) })

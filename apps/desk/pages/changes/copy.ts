@@ -1,130 +1,244 @@
-/** Offers a corrected copy of a cancelled election, or a new beginning. */
+/** Begins a correction with a draft at this desk, and offers the ways on from a cancelled election. */
 
 import { withdrawnName } from '../../../../client/changes/index.ts'
-import { equalBytes } from '../../../../core/base/index.ts'
 import {
-  administratorOf,
   applies,
+  closingOf,
+  type ElectionDraft,
   type ElectionRecord,
+  isVoid,
   isVoided,
   membershipOf,
+  pollIdIn,
   provisionsOf,
   statusOf,
+  type Withdrawal,
   withdrawalsOf,
 } from '../../../../core/ledger/index.ts'
 import type { Html } from '../../../office/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
-import { electoratesWith } from '../../../office/plans/changes/scope.ts'
+import { electoratesWith, isChangeable } from '../../../office/plans/changes/scope.ts'
 import { copyOf, originalOf, whyUncorrectable } from '../../../office/reading/drafts/copy.ts'
+import { ownCopies } from '../../model/changes/copies.ts'
+import { withReachableOpening } from '../../model/changes/correction.ts'
 import { decisionsOf } from '../../model/ending.ts'
 import { ownRecord } from '../../model/members.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { surroundingsOf } from '../../model/surroundings.ts'
+import { isAdministratorOf, isCorrectable } from '../../model/tasks/correction.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
 import type { Situation } from '../../model/tasks/task.ts'
+import { isRegistrar } from '../../model/tasks/task.ts'
 import { copyVoters } from '../../model/voters/copy-voters.ts'
-import { ElectionFolder, electionsIn } from '../../store/election.ts'
+import { ElectionFolder } from '../../store/election.ts'
 import { draftLinks } from '../draft/links.ts'
-import { pollDraftOf, type Source, sourceOf } from '../draft/source.ts'
+import { draftOf, pollDraftOf, type Source, sourceOf } from '../draft/source.ts'
+import { stepLink } from '../draft/steps.ts'
 import { electionPage } from '../elections/election-page.ts'
 import { newId, OFFICERS } from '../elections/new.ts'
-import { actions, linkButton, paragraph, stack } from '../frame/components.ts'
+import { actions, type Content, link, linkButton, paragraph, stack } from '../frame/components.ts'
 import { button, checkbox, electionForm, hidden, postForm } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
 import { linkTo, type Page, type PageRequest } from '../page.ts'
 import { changeWords } from './parts.ts'
 
 const NETWORKS_TRUSTEES = { trustees: undefined, trusteeThreshold: undefined, mandatoryTrustees: undefined }
+/** The fields of a draft that are outdated once the registrars have moved the closing. */
+const CLOSING = ['closesAt', 'earliestClosing', 'leastVoters', 'latestClosing', 'reopenWithin'] as const
 
 export const copyPage: Page = electionPage({
   path: 'copy',
   show: (_, { uuid }) => ({ goTo: linkTo('election', { election: uuid }) }),
   submit: async (request, election, form) => {
-    const copyInto = await correctionOf(request, election)
-    if (copyInto === undefined) return undefined
-    const copy = new ElectionFolder(request.folder, form.text('copy'))
+    const record = ownRecord(election)
+    const copies = await ownCopies(request, [record ? originalOf(record) : election.uuid])
+    const begun = copies.find((one) => one.record === undefined)
+    const copy = new ElectionFolder(request.folder, begun?.uuid ?? form.text('copy'))
     if (!(await copy.hasDraft())) {
-      const content = await copyInto(copy)
-      const paper = membershipOf(election.members[0]!.record)
-      await copyVoters(new ElectionFolder(request.folder, paper?.id ?? election.uuid), copy, paper)
+      // A copy that has lapsed still has the clerk's edit.
+      const latest = isVoid(record) ? (copies[0]?.record ?? record) : record
+      const copyInto = await (latest ? correctionOf(request, election, latest) : redraftOf(request, election))
+      if (copyInto === undefined)
+        return { goTo: linkTo('change', { election: election.uuid, act: 'correct' }) }
+      const content = withReachableOpening(await copyInto(copy), request.now)
+      const paper = latest && membershipOf(latest)
+      await copyVoters(
+        new ElectionFolder(request.folder, paper?.id ?? latest?.draft.uuid ?? election.uuid),
+        copy,
+        paper,
+      )
       const trustees = form.text('trustees') === 'yes' && NETWORKS_TRUSTEES
       await copy.draft.change(() => ({ ...content, ...trustees, uuid: copy.uuid }))
     }
-    return { goTo: linkTo('draft', { election: copy.uuid }) }
+    return { goTo: stepLink(copy.uuid, form.text('step') === 'ballot' ? 'ballot' : 'details') }
   },
 })
+
+/** Whether a mistake is corrected in all ballot papers at once. The copy of one would need letters of its own. */
+export function isRedrafted({ papers, members, situation }: DeskElection): boolean {
+  return (
+    papers !== undefined &&
+    members.every(
+      ({ record }) =>
+        !record.roll && isChangeable(record, situation.now) && isAdministratorOf(record, situation),
+    )
+  )
+}
+
+async function redraftOf(
+  request: PageRequest,
+  election: DeskElection,
+): Promise<Source['copyInto'] | undefined> {
+  const source = isRedrafted(election) ? await sourceOf(request, election.uuid) : undefined
+  if (source === undefined) return undefined
+  const officers = await officersOf(request, election.members[0]!.record)
+  return async (folder) => {
+    await folder.journal.change((journal) => ({ ...journal, replaces: election.uuid }))
+    return { ...(await source.copyInto(folder)), ...officers }
+  }
+}
 
 /** Returns what makes a copy; undefined if this clerk cannot publish one, or the form cannot show it. */
 async function correctionOf(
   request: PageRequest,
-  election: DeskElection,
+  { situation }: DeskElection,
+  record: ElectionRecord,
 ): Promise<Source['copyInto'] | undefined> {
-  const { uuid, situation } = election
-  const { administrator } = situation
-  const record = ownRecord(election)
-  if (!record?.safeguards || whyUncorrectable(record) !== undefined) return undefined
-  if (administrator === undefined || !equalBytes(administrator, administratorOf(record))) return undefined
+  const { uuid, closesAt } = record.draft
+  if (!record.safeguards || !isAdministratorOf(record, situation) || !isCorrectable(record, request.now))
+    return undefined
+  if (whyUncorrectable({ ...record, phase: 'abandoned' }) !== undefined) return undefined
   // Only from protocol version 5 on does the copy of an electorate take its place in the poll.
   const { client } = await request.network!.connection()
   if (!applies('endings', record) && (await electoratesWith(client, uuid))) return undefined
-  const copy = copyOf(record, (await surroundingsOf(request)).genesis)
-  // The desk's own draft also says how voters get access, but leaves the officers to the network's defaults.
-  const officers = Object.fromEntries(OFFICERS.map((key) => [key, copy[key]]))
-  // The copy's first registrar holds the maker's seat now, whichever key the desk's own draft names.
-  const maker = provisionsOf(record).maker && { maker: true, printer: undefined }
+  const officers = await officersOf(request, record)
+  const certified = closingOf(record) !== closesAt && draftOf(record)
+  const closing = certified && Object.fromEntries(CLOSING.map((key) => [key, certified[key]]))
   const source = await sourceOf(request, uuid)
   return (
     source &&
     (async (folder) => ({
       ...(await source.copyInto(folder)),
       ...officers,
-      ...maker,
+      ...closing,
       corrects: originalOf(record),
     }))
   )
 }
 
-/** Draws the ways on from an election that is cancelled, abandoned or failed. */
+/** The desk's own draft leaves the officers to the network's defaults, which can have changed since. */
+async function officersOf(request: PageRequest, record: ElectionRecord): Promise<object> {
+  const copy = copyOf(record, (await surroundingsOf(request)).genesis)
+  // The copy's first registrar holds the maker's seat now, whichever key the desk's own draft names.
+  const maker = provisionsOf(record).maker && { maker: true, printer: undefined }
+  return { ...Object.fromEntries(OFFICERS.map((key) => [key, copy[key]])), ...maker }
+}
+
+/** Draws a button that opens an election's ballot for editing. */
+export function editForm(uuid: string, submit: Html): Html {
+  return electionForm('copy', uuid, [newId('copy'), hidden('step', 'ballot'), submit])
+}
+
+/** Links to an unpublished correction's draft, and to its deletion. */
+export function editLinks({ correction: t }: LocalTexts, uuid: string): Html {
+  return actions(
+    link(stepLink(uuid, 'ballot'), t.edit),
+    link(linkTo('delete-draft', { election: uuid }), t.discard),
+  )
+}
+
+/** Offers to correct one of the vote's papers, or else all. A registrar alone can only name the mistake. */
+export function correctButton(
+  { texts, now }: PageRequest,
+  election: DeskElection,
+  paper?: ElectionRecord,
+): Content {
+  const { situation, kind } = election
+  const label = texts.plans.acts.correct
+  if (isRedrafted(election))
+    return paper === undefined && editForm(election.uuid, button(label, undefined, 'secondary'))
+  const record = paper ?? ownRecord(election)
+  // The copy of an electorate must keep its ballot.
+  if (!record || kind === 'meeting' || pollIdIn(election.voteId) || !isChangeable(record, now)) return false
+  const { uuid, name } = record.draft
+  const named = { 'aria-label': paper && `${label}: ${name}` }
+  if (isAdministratorOf(record, situation))
+    return editForm(uuid, button(label, undefined, paper ? 'plain' : 'secondary', named))
+  return isRegistrar(situation) && link(linkTo('change', { election: uuid, act: 'correct' }), label, named)
+}
+
+/** Warns of the withdrawn candidates that a copy has again. */
+export async function withdrawnHtml(
+  texts: LocalTexts,
+  record: ElectionRecord,
+  copy: ElectionDraft = record.draft,
+): Promise<Content> {
+  const words = await changeWords(texts, record)
+  const isBack = (one: Withdrawal): boolean => {
+    const name = [record.draft.questions[one.question]!.answers[one.answer]!].flat()[
+      (one.candidate ?? -1) + 1
+    ]!
+    return copy.questions.some(({ answers }) => answers.flat().includes(name))
+  }
+  // The copy of an electorate keeps the withdrawals of its poll.
+  const names = record.ending?.electorates
+    ? []
+    : withdrawalsOf(record)
+        .filter(isBack)
+        .map((one) => withdrawnName(one, record.draft))
+  return names.map((name) => paragraph(lineHtml(texts.plans.copyWithdrawn({ name: words.name(name) }))))
+}
+
+/** Offers a copy of an election or ballot paper that is cancelled, abandoned or failed. */
+export async function copyOffer(
+  request: PageRequest,
+  election: DeskElection,
+  record: ElectionRecord,
+): Promise<Content> {
+  const { texts, network } = request
+  if ((await correctionOf(request, election, record)) === undefined) return false
+  const version = (await decisionsOf(network!))?.version ?? 0
+  const mayLackTrustee = applies('pollCopies', version) && statusOf(record) !== 'cancelled'
+  return [
+    await withdrawnHtml(texts, record),
+    lettersOfCopyHtml(texts, election.situation, record),
+    electionForm('copy', record.draft.uuid, [
+      newId('copy'),
+      mayLackTrustee && checkbox('trustees', texts.successor.otherTrustees, false),
+      actions(
+        button(
+          statusOf(record) === 'failed' || isVoided(record) ? texts.ending.again : texts.plans.copy,
+          undefined,
+          election.papers && 'secondary',
+        ),
+      ),
+    ]),
+  ]
+}
+
+/** Draws the ways on from a vote that has ended without a result. */
 export async function copyHtml(
   request: PageRequest,
   election: DeskElection,
   record: ElectionRecord,
 ): Promise<Html> {
-  const { plans: t, elections } = request.texts
-  const { uuid, situation } = election
-  const successor = record.course?.successor
-  if (successor !== undefined)
-    return paragraph(linkButton(linkTo('election', { election: successor }), t.toCopy))
-  const mayCopy = (await correctionOf(request, election)) !== undefined
-  const letters = mayCopy && lettersOfCopyHtml(request.texts, situation, record)
-  const version = (await decisionsOf(request.network!))?.version ?? 0
-  const mayLackTrustee = applies('pollCopies', version) && statusOf(record) !== 'cancelled'
-  const begun = mayCopy && (await unpublishedCopyOf(request, record))
-  const from = (statusOf(record) === 'cancelled' && (await pollDraftOf(request, uuid))) || uuid
-  const words = await changeWords(request.texts, record)
-  const withdrawn = withdrawalsOf(record).map((one) => words.name(withdrawnName(one, record.draft)))
+  const { texts } = request
+  const { plans: t, elections } = texts
+  const { uuid, voteId, papers, situation } = election
+  if (record.course?.successor !== undefined)
+    return paragraph(linkButton(linkTo('election', { election: voteId }), t.toCopy))
+  const offer = !papers && (await copyOffer(request, election, record))
+  if (!situation.files.hasDraft) return stack([offer, draftLinks(texts, uuid, record)])
+  const from = (!papers && statusOf(record) === 'cancelled' && (await pollDraftOf(request, uuid))) || uuid
   return stack([
-    (mayCopy || situation.files.hasDraft) &&
-      withdrawn.map((name) => paragraph(lineHtml(t.copyWithdrawn({ name })))),
-    letters,
-    mayCopy &&
-      electionForm('copy', uuid, [
-        begun ? hidden('copy', begun) : newId('copy'),
-        !begun && mayLackTrustee && checkbox('trustees', request.texts.successor.otherTrustees, false),
-        actions(
-          button(statusOf(record) === 'failed' || isVoided(record) ? request.texts.ending.again : t.copy),
-        ),
-      ]),
-    !situation.files.hasDraft && draftLinks(request.texts, uuid, record),
-    situation.files.hasDraft && [
-      letters && !hasDigits(situation) && paragraph(t.againStory),
-      postForm('new', [
-        newId(),
-        hidden('from', from),
-        hidden('voters', 'yes'),
-        button(elections.again, undefined, mayCopy ? 'secondary' : undefined),
-      ]),
-    ],
+    offer || (await withdrawnHtml(texts, record)),
+    offer && lettersOfCopyHtml(texts, situation, record) && !hasDigits(situation) && paragraph(t.againStory),
+    postForm('new', [
+      newId(),
+      hidden('from', from),
+      hidden('voters', 'yes'),
+      button(elections.again, undefined, offer ? 'secondary' : undefined),
+    ]),
   ])
 }
 
@@ -136,16 +250,4 @@ export function lettersOfCopyHtml(
 ): Html | false {
   const { copyStory } = hasDigits(situation) ? texts.digits : texts.plans
   return !situation.files.logsIn && roll !== undefined && paragraph(copyStory)
-}
-
-/** Finds the correction that the clerk has begun, so that the button leads back to it. */
-async function unpublishedCopyOf(
-  { folder, network }: PageRequest,
-  record: ElectionRecord,
-): Promise<string | undefined> {
-  for (const uuid of await electionsIn(folder)) {
-    const draft = await new ElectionFolder(folder, uuid).draft.read().catch(() => undefined)
-    if (draft?.corrects === originalOf(record) && !(await network!.election(uuid)).value) return uuid
-  }
-  return undefined
 }

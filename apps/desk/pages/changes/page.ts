@@ -1,7 +1,8 @@
 /** The page "Change plans": the waiting requests, the changes that are possible, and those that were made. */
 
-import { type ChangeWords, courseLines, madeText, standstillLines } from '../../../../client/changes/index.ts'
+import { type ChangeWords, madeText, standstillLines } from '../../../../client/changes/index.ts'
 import type { CertifiedGenesis } from '../../../../client/index.ts'
+import { groupBy, toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isVoid, madeChanges } from '../../../../core/ledger/index.ts'
 import { type Html, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
@@ -15,10 +16,11 @@ import { type DeskElection, whyNoRecord } from '../../model/situation.ts'
 import { awaitsTotals, hasTooFewBallots } from '../../model/tasks/ending.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { details, heading, link, list, paragraph, stack, withDetailBelow } from '../frame/components.ts'
+import { papersHtml } from '../elections/papers.ts'
+import { details, heading, link, list, paragraph, withDetailBelow } from '../frame/components.ts'
 import { linkTo, type Page, type PageRequest, type Screen } from '../page.ts'
-import { copyHtml } from './copy.ts'
-import { changeWords } from './parts.ts'
+import { copyHtml, correctButton } from './copy.ts'
+import { changeWords, courseHtml } from './parts.ts'
 import { requestHtml, requestsIn } from './request.ts'
 
 export const changesPage: Page = electionPage({ path: 'changes', show })
@@ -31,12 +33,21 @@ async function show(request: PageRequest, election: DeskElection): Promise<Scree
   if (record === undefined) return { title: t.title, body: paragraph(whyNoRecord(request, election)) }
   const scope = await scopeAt(request, election)
   const words = await changeWords(texts, record)
-  const requests = [...requestsIn(scope, now).values()].map((one) =>
-    requestHtml(request, election, words, one),
+  // A change of one voter has another id on each ballot paper.
+  const wholes = groupBy([...requestsIn(scope, now)], ([id, [first]]) =>
+    first!.whole ? toHex(first!.whole.id) : id,
+  )
+  const requests = [...wholes.values()].map((parts) =>
+    requestHtml(
+      request,
+      election,
+      words,
+      parts.flatMap(([, own]) => own),
+    ),
   )
   const needless = endingOf(scope, situation) === 'draft' ? 'cancel' : 'draft'
   const offers = (Object.keys(ACTS) as Act[])
-    .filter((act) => act !== needless && subjectsOf(act, scope, situation).length > 0)
+    .filter((act) => act !== needless && act !== 'correct' && subjectsOf(act, scope, situation).length > 0)
     .map((act) => link(linkTo('change', { election: uuid, act }), t.acts[act]))
   if (isRegistrar(situation) && scope.own.some(takesVoterChanges))
     offers.unshift(link(linkTo('spares', { election: uuid }), texts.spares.title))
@@ -62,16 +73,12 @@ async function show(request: PageRequest, election: DeskElection): Promise<Scree
       isVoid(record)
         ? await copyHtml(request, election, record)
         : offers.length === 0 && paragraph(t.nothing),
+      correctButton(request, election),
+      await papersHtml(request, election),
       history.length > 0 && details(words.changes.headings.history, history),
       standstills.length > 0 && details(words.changes.headings.standstills, list(standstills)),
     ],
   }
-}
-
-/** Says whether an election is cancelled, has failed, has another closing, or why its count waits. */
-export async function courseHtml({ texts }: PageRequest, record: ElectionRecord): Promise<Html> {
-  const lines = courseLines(record, await changeWords(texts, record))
-  return stack(lines.map((line) => paragraph(lineHtml(line))))
 }
 
 function historyHtml(

@@ -1,11 +1,16 @@
 /** Prepares the texts about an election's changes. */
 import type { ChangeWords } from '../../../../client/changes/index.ts'
-import { companionOf, type WithCompanion } from '../../../../core/ledger/index.ts'
+import { courseLines } from '../../../../client/changes/index.ts'
+import { companionOf, type ElectionRecord, type WithCompanion } from '../../../../core/ledger/index.ts'
 import { loadTexts } from '../../../locales/compiled/changes.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
+import type { Html } from '../../../office/html.ts'
 import { canShowTimesIn, machineTimeZone } from '../../../office/local-time.ts'
+import { lineHtml } from '../../../office/output/report/custody.ts'
 import { isolated } from '../../../office/output/report/words.ts'
+import { paragraph, stack } from '../frame/components.ts'
 import { previewFormatOf } from '../frame/format.ts'
+import type { PageRequest } from '../page.ts'
 
 /** Returns the zone in which the desk shows and reads an election's changed times. */
 export function zoneOf(election: WithCompanion): string {
@@ -20,4 +25,10 @@ export async function changeWords(texts: Texts, election: WithCompanion): Promis
     name: isolated,
     timeZone: zoneOf(election),
   }
+}
+
+/** Says whether an election is cancelled, has failed, has another closing, or why its count waits. */
+export async function courseHtml({ texts }: PageRequest, record: ElectionRecord): Promise<Html> {
+  const lines = courseLines(record, await changeWords(texts, record))
+  return stack(lines.map((line) => paragraph(lineHtml(line))))
 }

@@ -1,6 +1,7 @@
 /** Shows any change, or the retraction from any request, on the signing page. */
 
 import { changeText } from '../../../../client/changes/index.ts'
+import { isSeriesId } from '../../../../core/ledger/index.ts'
 import { listed, userText } from '../../../office/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
 import { type AnyPlan, requireInTime, signChange } from '../../../office/plans/changes/plan.ts'
@@ -40,15 +41,18 @@ export async function changeSigningPage(
   const turnouts = records.map(({ draft, voted }) =>
     records.length > 1 ? `${draft.name}: ${words.format.number(voted)}` : words.format.number(voted),
   )
-  const next = linkTo(path === 'spares' ? path : 'changes', { election: election.uuid })
+  const place = linkTo(path === 'spares' ? path : 'changes', { election: election.uuid })
+  // The task list has the next step of a correction, and the ways on from a cancelled ballot paper.
+  const isOfPaper = isSeriesId(election.voteId) && election.papers === undefined
+  const next = act === 'correct' || isOfPaper ? linkTo('election', { election: election.voteId }) : place
   const button = isRetraction ? t.retract : t.sign
   const isOfVoting = act !== 'draft' && act !== 'void'
   const page: Signing<AnyPlan> = {
     ...signing,
     title: act === undefined ? button : t.acts[act],
-    back: [next, path === 'spares' ? texts.spares.title : t.title],
+    back: [place, path === 'spares' ? texts.spares.title : t.title],
     summary: [
-      about ?? (isOfVoting && [...new Set(names)].map((name) => lead(lineHtml(name)))),
+      about ?? (isOfVoting && act !== 'correct' && [...new Set(names)].map((name) => lead(lineHtml(name)))),
       act && paragraph(t.effects[act === 'shorten' ? 'move' : act]),
       facts([
         first.request.reason !== '' && [t.reason, userText(first.request.reason)],

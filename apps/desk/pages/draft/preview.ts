@@ -112,7 +112,7 @@ function sentences(lines: readonly string[]): Html | undefined {
 }
 
 /** Says how voters answer a question: by choosing, ranking or grading. */
-function ruleOf({ texts, choiceRule }: DraftWords, question: AnyQuestion): string {
+export function ruleOf({ texts, choiceRule }: DraftWords, question: AnyQuestion): string {
   const t = texts.draft
   if (isLists(question)) return t.counted.listsRule
   if (!isNumbers(question))

@@ -6,12 +6,13 @@ import { listed, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
 import { nameOf } from '../../../office/names.ts'
 import type { PublicationPlan } from '../../../office/plans/drafts/plan.ts'
+import type { PlanRefusal } from '../../../office/reading/drafts/exchange-plan.ts'
 import { nameKey } from '../../../office/reading/voters/names.ts'
 import { allot } from '../../../office/register/rolls/series/allot.ts'
+import { correctedBy } from '../../model/changes/copies.ts'
 import { draftProblems, lacksEligible } from '../../model/draft.ts'
 import { planDraft, sendDraft } from '../../model/publication.ts'
 import { type DeskElection, loadElection } from '../../model/situation.ts'
-import { mayKeepLetters } from '../../model/spares.ts'
 import { surroundingsOf } from '../../model/surroundings.ts'
 import { lacksFiles } from '../../model/tasks/before.ts'
 import { tasksOf } from '../../model/tasks/index.ts'
@@ -20,7 +21,7 @@ import { keepProofreader, proofreaderOf } from '../../store/checks.ts'
 import { accessOf, type DraftContent, groupNames, profilesOf } from '../../store/draft.ts'
 import { draftDocumentLink, plannedLook } from '../appearance/shown.ts'
 import { electionPage } from '../elections/election-page.ts'
-import { ballotHtml, differencesHtml, rulesLink, termsHtml } from '../elections/terms.ts'
+import { ballotsHtml, rulesLink, termsHtml } from '../elections/terms.ts'
 import type { Form } from '../forms.ts'
 import { actions, type Content, details, link, list, paragraph } from '../frame/components.ts'
 import { button, electionForm, field } from '../frame/fields.ts'
@@ -35,7 +36,7 @@ import {
   type PageResponse,
   type Redirect,
 } from '../page.ts'
-import { allotmentHtml, eachPaperHtml } from '../series/parts.ts'
+import { allotmentHtml } from '../series/parts.ts'
 import { draftWords, warningsHtml } from './preview.ts'
 import { stepLink, stepsHtml } from './steps.ts'
 import { warningsOf } from './warnings.ts'
@@ -48,6 +49,7 @@ async function review(request: PageRequest, election: DeskElection, form?: Form)
   const { uuid, folder, journal, situation } = election
   if (election.poll !== undefined) return onward((await loadElection(request, election.poll)) ?? election)
   if (election.members.length > 0) return onward(election)
+  if (await correctedBy(folder)) return { goTo: linkTo('correction', { election: uuid }) }
   if (form?.names.includes('proofreader')) await keepProofreader(folder, form.text('proofreader'))
   const { draft, plan } = await planDraft(request, election)
   // An interrupted publication must go on with the same draft, even if an earlier desk checked less.
@@ -58,11 +60,7 @@ async function review(request: PageRequest, election: DeskElection, form?: Form)
   const steps = stepsHtml(texts, uuid, 'review')
   if (lacksEligible(draft) && !journal.isPublishing)
     return { title, body: [steps, paragraph(textOf((all) => all.draft['eligible-missing'], texts.tag))] }
-  if (!plan.ok) {
-    const reason = paragraph(texts.reasons.draft[plan.error.obstacle ?? 'other'])
-    const exact = paragraph(plan.error.detail, { lang: 'en', dir: 'ltr', class: 'exact' })
-    return { title, body: [steps, paragraph(t.refused), reasonHtml(texts, reason, exact)] }
-  }
+  if (!plan.ok) return { title, body: [steps, refusalHtml(texts, plan.error)] }
   const next = stepLink(uuid, 'review')
   const series = plan.value.papers?.series
   const voters = series && !journal.isPublishing ? await acceptedList(folder, journal) : undefined
@@ -94,6 +92,15 @@ async function review(request: PageRequest, election: DeskElection, form?: Form)
   return { ...page, notices: [...(page.notices ?? []), await namesakesNotice(request, draft)] }
 }
 
+export function refusalHtml(
+  texts: Texts,
+  { obstacle, detail }: Pick<PlanRefusal, 'obstacle' | 'detail'>,
+): Content {
+  const reason = paragraph(texts.reasons.draft[obstacle ?? 'other'])
+  const exact = paragraph(detail, { lang: 'en', dir: 'ltr', class: 'exact' })
+  return [paragraph(texts.publish.refused), reasonHtml(texts, reason, exact)]
+}
+
 /** Leads to the files that are still missing, or else to the codes if this desk can make them now. */
 function onward({ uuid, journal, situation }: DeskElection): Redirect {
   const makesCodes =
@@ -103,42 +110,37 @@ function onward({ uuid, journal, situation }: DeskElection): Redirect {
   }
 }
 
-async function planHtml(
+export async function planHtml(
   request: PageRequest,
   election: DeskElection,
   content: DraftContent,
   plan: PublicationPlan,
 ): Promise<Content> {
   const { texts, now } = request
-  const { uuid, situation } = election
-  const { papers, poll, original } = plan
+  const { uuid } = election
+  const { papers, poll } = plan
   const draft = plan.content.drafts[0]!
   const first = { ...draft, draft }
   const words = await draftWords(texts)
   const ballots = (papers?.drafts ?? [{ ...draft, name: content.name }]).map((one, paper, all) => {
     const before = all.slice(0, paper).flatMap(({ questions }) => questions).length
     const documentAt = (question: number): string => draftDocumentLink(uuid, before + question)
-    return ballotHtml(words, { ...one, draft: one }, { ...plannedLook(one), documentAt })
+    return { election: { ...one, draft: one }, look: { ...plannedLook(one), documentAt } }
   })
   const offices = await request.network!.knownOffices()
   const makers = plan.content.drafts
     .flatMap((one) => namedMakerOf({ ...one, draft: one }) ?? [])
     .map((key) => nameOf(offices, 'registrar', key))
   const terms = [
-    papers ? eachPaperHtml(texts, papers.series, ballots) : ballots,
+    ballotsHtml(words, ballots, papers?.series),
     termsHtml(texts, first, [
       poll !== undefined && [texts.publish.groups, listed(poll.names)],
       makers.length > 0 && [texts.publish.maker, listed([...new Set(makers)])],
     ]),
   ]
-  const differences = original && differencesHtml(texts, original, first)
-  const areKept =
-    original !== undefined && (await mayKeepLetters(request, election, situation.registrar, original, first))
   const hasProfiles = content.questions.flatMap(profilesOf).some((one) => one.statement || one.picture)
   return [
-    differences?.content,
-    original && accessOf(content) === 'letters' && paragraph(texts.publish.letters({ areKept })),
-    differences?.isPlain ? details(texts.draft.title, terms) : terms,
+    terms,
     accessHtml(texts, content, plan),
     warningsHtml(texts, warningsOf(content, now)),
     hasProfiles && paragraph(texts.look.forever),

@@ -1,6 +1,6 @@
 /** Finds the content from which an election is copied: this desk's draft, or else the certified record. */
 
-import { type ElectionRecord, isPollId, isRoster } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, isCopy, isPollId, isRoster } from '../../../../core/ledger/index.ts'
 import { fieldTime } from '../../../office/local-time.ts'
 import type { CertifiedPapers } from '../../../office/reading/chain/papers.ts'
 import { copyWithFiles } from '../../../office/reading/drafts/appearance/copy.ts'
@@ -30,7 +30,9 @@ const TIMES = ['opensAt', 'closesAt', 'earliestClosing', 'latestClosing']
 export async function sourceOf(request: PageRequest, id: string): Promise<Source | undefined> {
   // The folders of groups and of a series have a draft, but their files stay with the original draft.
   const origin = new ElectionFolder(request.folder, (await pollDraftOf(request, id)) ?? id)
-  if (!(await origin.hasDraft())) return publishedSource(request.network!, id)
+  // The draft of a series still has the mistakes of its corrected papers.
+  const isOutdated = (await papersAt(request.network!, id)).value?.papers.some(({ record }) => isCopy(record))
+  if (isOutdated || !(await origin.hasDraft())) return publishedSource(request.network!, id)
   const own = new ElectionFolder(request.folder, id)
   const draft = await ((await own.hasDraft()) ? own : origin).draft.read()
   return {
@@ -63,7 +65,7 @@ async function publishedSource(network: NetworkCache, id: string): Promise<Sourc
 }
 
 /** Writes a published election as a draft; undefined if the form cannot show its questions. */
-function draftOf(record: ElectionRecord): DraftContent | undefined {
+export function draftOf(record: ElectionRecord): DraftContent | undefined {
   if (isRoster(record)) return undefined
   const fields = contentFields(record)
   const timeZone = zoneOf(record)

@@ -1,14 +1,19 @@
 /** Draws the tasks that need action now: what must happen, who must act, by when, and one button. */
 import { changeText, courseLines, withdrawalLines } from '../../../../client/changes/index.ts'
 import { closingOf, isVoid, openingOf } from '../../../../core/ledger/index.ts'
+import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, type Part, userText } from '../../../office/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
 import type { SignatureRequest } from '../../../office/reading/chain/requests.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import type { DeskElection } from '../../model/situation.ts'
+import { correctionStage } from '../../model/tasks/correction.ts'
 import type { Task } from '../../model/tasks/index.ts'
 import { groupOf } from '../../model/tasks/requests.ts'
+import { hasOwnKey } from '../../model/tasks/task.ts'
+import type { DeskVote, VoteTask } from '../../model/tasks/vote.ts'
 import { ElectionFolder } from '../../store/election.ts'
+import { editForm, editLinks } from '../changes/copy.ts'
 import { changeWords } from '../changes/parts.ts'
 import {
   actions,
@@ -23,42 +28,91 @@ import {
 import { button, electionForm, hidden, readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import type { PageRequest } from '../page.ts'
+import { linkTo } from '../page.ts'
 import { addressOf, awaitedHtml, deadlineHtml } from './task-parts.ts'
 
 export async function dueHtml(
   request: PageRequest,
-  election: DeskElection,
-  tasks: readonly Task[],
+  vote: DeskVote<DeskElection>,
+  tasks: readonly VoteTask<DeskElection>[],
 ): Promise<Html> {
   const { texts } = request
   const t = texts.elections
   const next = tasks.find((task) => task.state === 'todo' && task.request?.missing !== 0)
-  const rows = tasks.map(async (task, i): Promise<Content> => {
-    const kind = i === 0 ? undefined : 'secondary'
-    const [name, address] = [t.tasks[task.id], addressOf(election, task)]
+  const stepOf = async (task: VoteTask<DeskElection>, kind?: 'secondary'): Promise<Content> => {
+    const { election, correction } = task
+    const [name, address] = [taskName(texts, vote, task), addressOf(election, task)]
     const subject = await subjectOf(request, election, task)
+    const stage = correction && paragraph(texts.correction.stages[correctionStage(correction, request.now)])
     const deadline = deadlineHtml(texts, election.situation, task)
     const title = lead(address ? link(address, subject ?? name) : (subject ?? name))
     if (task.request?.missing === 0)
       return [title, deadline, await followUpHtml(request, election, task.request, kind)]
     if (task.state === 'todo') {
       const label = task === next ? html`${t.next}: ${name}` : name
-      return [subject && lead(subject), paragraph(linkButton(address!, label, kind)), deadline]
+      const onward =
+        correction && !address
+          ? editForm(correction.original.draft.uuid, actions(button(label, undefined, kind)))
+          : paragraph(linkButton(address!, label, kind))
+      return [subject && lead(subject), stage, onward, deadline]
     }
     const hasFile = task.id === 'paper' || (task.id === 'signatures' && address !== undefined)
     const send = hasFile && paragraph(linkButton(address!, t.sendFile, kind))
-    return [hasFile ? lead(subject ?? name) : title, awaitedHtml(request, election, task), send]
-  })
+    return [
+      hasFile ? lead(subject ?? name) : title,
+      stage,
+      awaitedHtml(request, { ...election, name: vote.current.name }, task),
+      send,
+    ]
+  }
+  const rows = tasks.map(async (task, i) => [
+    await stepOf(task, i === 0 ? undefined : 'secondary'),
+    exitsHtml(request, task),
+  ])
   return list(await Promise.all(rows), 'rows', { id: 'due' })
+}
+
+/** Names a task, and its ballot paper if that has letters of its own. */
+export function taskName(
+  texts: Texts,
+  { reissued }: DeskVote,
+  { id, election }: VoteTask<DeskElection>,
+): Part {
+  const name = texts.elections.tasks[id]
+  return reissued.includes(election) ? html`${name}: ${userText(election.name)}` : name
+}
+
+/** Draws the ways to give up a correction. */
+function exitsHtml(
+  { texts, now }: PageRequest,
+  { correction, election, request }: VoteTask<DeskElection>,
+): Content {
+  if (correction === undefined) return false
+  const { uuid, situation } = election
+  const stage = correctionStage(correction, now)
+  if (stage === 'cancel')
+    return (
+      hasOwnKey(situation, request!.signed) &&
+      paragraph(link(linkTo('request', { election: uuid, request: request!.id }), texts.plans.retract))
+    )
+  if (correction.edit !== undefined) return editLinks(texts, correction.edit)
+  return (
+    stage === 'publish' &&
+    electionForm('election', uuid, [
+      hidden('cancelled', correction.original.draft.uuid),
+      button(texts.correction.giveUp, undefined, 'plain'),
+    ])
+  )
 }
 
 /** Says what a task is about; undefined if its name says it all. */
 export async function subjectOf(
   { texts }: PageRequest,
   { uuid, situation: { files } }: DeskElection,
-  { id, request }: Task,
+  { id, request, correction }: Task & Pick<VoteTask, 'correction'>,
 ): Promise<Part> {
   const t = texts.elections
+  if (correction) return html`${texts.correction.title}: ${userText(correction.original.draft.name)}`
   if (id === 'paper')
     return files.paper?.atRisk ? texts.paper.atRisk({ count: files.paper.atRisk }) : undefined
   if (request === undefined) return undefined

@@ -79,13 +79,13 @@ async function withElection(
   if (election === undefined) return unknownElection(request)
   subjects.set(uuid, { name: election.name, timeZone: election.timeZone })
   return about(request, election, async (local): Promise<PageResponse> => {
-    const answer = detourOf(local, election, path) ?? (await answerOf(local, election))
+    const answer = detourOf(election, path) ?? (await answerOf(local, election))
     if (!('body' in answer) || answer.isWaiting) return answer
     const hasDeadline =
       answer.statesDeadline ||
       answer.notices?.some(({ when = true, deadline = 0 }) => when && deadline > request.now)
     return {
-      back: [linkTo('election', { election: uuid }), request.texts.draft.toTasks],
+      back: [linkTo('election', { election: election.voteId }), request.texts.draft.toTasks],
       ...answer,
       body: [
         !hasDeadline && pageDeadline(local.texts, election.situation, path),

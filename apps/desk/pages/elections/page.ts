@@ -19,13 +19,16 @@ import { type Html, html, userText } from '../../../office/html.ts'
 import { nameOf } from '../../../office/names.ts'
 import { requestsOf } from '../../../office/reading/chain/requests.ts'
 import { REQUESTS_READ_MAX } from '../../limits.ts'
+import { withCopiesInPlace } from '../../model/changes/listed.ts'
 import { publishedPoll } from '../../model/groups.ts'
-import { singleMember } from '../../model/members.ts'
+import { voteIdOf } from '../../model/members.ts'
 import type { Listed, NetworkCache } from '../../model/network-cache.ts'
 import { membersAmong } from '../../model/polls.ts'
-import { type DeskElection, loadElection } from '../../model/situation.ts'
-import { dueTasks } from '../../model/tasks/index.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import { isAdministratorOf, isCorrectable } from '../../model/tasks/correction.ts'
 import { isRegistrar } from '../../model/tasks/task.ts'
+import { type DeskVote, voteTasks } from '../../model/tasks/vote.ts'
+import { loadVote } from '../../model/vote.ts'
 import { dueLists } from '../../store/attendance.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import {
@@ -46,7 +49,6 @@ import { inZone, zonesOf } from '../frame/subject.ts'
 import { withoutMotions } from '../meeting/entries.ts'
 import { linkTo, type Page, type PageRequest } from '../page.ts'
 import { withPapersJoined } from '../series/entries.ts'
-import { seriesOfPaper } from '../series/parts.ts'
 import { subjectOf } from './due.ts'
 import { entriesOf, type ListedElection, statusText } from './poll.ts'
 import { staleHtml } from './task-parts.ts'
@@ -57,8 +59,9 @@ export const electionsPage: Page = {
     const { texts, network, folder, now } = request
     const t = texts.elections
     const reading = await network!.elections()
-    const published = await withoutExchanges(network!, reading.value ?? [])
-    const known = new Set(published.map(({ uuid }) => uuid))
+    const all = await withoutExchanges(network!, reading.value ?? [])
+    const published = await withCopiesInPlace(network!, all)
+    const known = new Set([...all, ...published].map(({ uuid }) => uuid))
     const local = (await electionsIn(folder)).filter((uuid) => !known.has(uuid))
     const entries = await withPapersJoined(
       network!,
@@ -81,9 +84,9 @@ export const electionsPage: Page = {
       [t.groups.over, rowsIn((one) => !isBeforeCount(one))],
     ]
     const due = await dueLists(folder, now)
-    const titleOf = (uuid: string): string => published.find((one) => one.uuid === uuid)?.name ?? t.unnamed
+    const titleOf = (uuid: string): string => all.find((one) => one.uuid === uuid)?.name ?? t.unnamed
     const reminders = [
-      ...(await requestReminders(request, published)),
+      ...(await requestReminders(request, all)),
       ...due.map((uuid) =>
         withLink(
           texts.attendance.reminder({ election: titleOf(uuid) }),
@@ -120,24 +123,28 @@ export const electionsPage: Page = {
 /** Names the most urgent task of each election in which a request concerns this registrar. */
 async function requestReminders(request: PageRequest, all: readonly Listed[]): Promise<readonly Html[]> {
   const t = request.texts.elections
-  const lines = (await busyElections(request, all)).map(async (election) => {
-    const { uuid, name, situation } = election
-    const task = dueTasks(situation).find(
+  const lines = (await busyVotes(request, all)).map(async (vote) => {
+    const { name, situation } = vote.current
+    const task = voteTasks(vote).due.find(
       (one) =>
+        one.correction ||
         one.request ||
-        ['successor', 'too-few'].includes(one.id) ||
+        ['successor', 'too-few', 'finish-change'].includes(one.id) ||
         (one.id === 'paper' && situation.files.paper?.step),
     )
     if (task === undefined) return []
-    const subject = (await subjectOf(request, election, task)) ?? t.tasks[task.id]
+    const subject = (await subjectOf(request, task.election, task)) ?? t.tasks[task.id]
     const label = html`${userText(name)} (${t.states[task.state]}):`
-    return withLink(label, linkTo('election', { election: uuid }), subject)
+    return withLink(label, linkTo('election', { election: vote.id }), subject)
   })
   return (await Promise.all(lines)).flat()
 }
 
-/** Loads this registrar's elections that can have requests. Those with files at this desk take precedence. */
-async function busyElections(desk: PageRequest, all: readonly Listed[]): Promise<readonly DeskElection[]> {
+/** Loads this clerk's votes that can have requests. Those with files at this desk take precedence. */
+async function busyVotes(
+  desk: PageRequest,
+  all: readonly Listed[],
+): Promise<readonly DeskVote<DeskElection>[]> {
   const folders = new Set(await electionsIn(desk.folder))
   const isOwn = ({ uuid }: Listed): boolean => folders.has(uuid) || folders.has(seriesIdIn(uuid) ?? '')
   const rank = (one: Listed): number =>
@@ -145,18 +152,18 @@ async function busyElections(desk: PageRequest, all: readonly Listed[]): Promise
   const newest = all.toSorted((a, b) => rank(a) - rank(b)).slice(-REQUESTS_READ_MAX)
   const readings = await Promise.all(newest.map(({ uuid }) => desk.network!.election(uuid)))
   const ids = readings
-    .flatMap(({ value }) => value ?? [])
-    .filter(({ record }) => isBeforeCount(record) || requestsOf([record], desk.now).length > 0)
-    .map((one) =>
-      isMotion(one.record)
-        ? memberUuid(membershipOf(one.record)!.id, 0)
-        : (seriesOfPaper(singleMember(one)) ?? one.record.draft.uuid),
+    .flatMap(({ value }) => value?.record ?? [])
+    .filter(
+      (one) => isBeforeCount(one) || isCorrectable(one, desk.now) || requestsOf([one], desk.now).length > 0,
     )
+    .map((one) => (isMotion(one) ? memberUuid(membershipOf(one)!.id, 0) : voteIdOf(desk.network!, one)))
   // An election whose folder cannot be read must not hide the others. Its own page reports the fault.
   const loaded = await Promise.all(
-    [...new Set(ids)].map((id) => loadElection(desk, id).catch(() => undefined)),
+    [...new Set(await Promise.all(ids))].map((id) => loadVote(desk, id).catch(() => undefined)),
   )
-  return loaded.flatMap((one) => (one && isRegistrar(one.situation) ? [one] : []))
+  const isConcerned = ({ current: { situation }, corrections }: DeskVote): boolean =>
+    isRegistrar(situation) || corrections.some(({ original }) => isAdministratorOf(original, situation))
+  return loaded.flatMap((one) => (one && isConcerned(one) ? [one] : []))
 }
 
 /** Removes exchanges from the list, because an exchange appears as a task of its main election. */
@@ -183,13 +190,22 @@ async function authorsOf(
   return new Map(all.map((one) => [one.uuid, nameOf(offices, 'administrator', fromHex(one.administrator)!)]))
 }
 
-async function draftRow({ texts, folder, network }: PageRequest, uuid: string): Promise<Html | undefined> {
+async function draftRow(
+  { texts, folder, network, now }: PageRequest,
+  uuid: string,
+): Promise<Html | undefined> {
   const election = new ElectionFolder(folder, uuid)
   // A registrar's desk can have files for an election that was drafted elsewhere. Such an election gets no
   // row here. Nor does a group's election, because it appears under its poll.
   if (pollIdIn(uuid) !== undefined || isSeriesId(uuid) || !(await election.hasDraft())) return undefined
   if ((await publishedPoll(election, network!)) !== undefined) return undefined
-  const { name } = await election.draft.read()
+  const { name, corrects } = await election.draft.read()
+  // A correction is a task of its vote. If it can no longer be published, the clerk must find it to delete it.
+  if (corrects !== undefined) {
+    const original = (await network!.election(corrects)).value?.record
+    if ((original && isCorrectable(original, now)) || (await network!.election(uuid)).value) return undefined
+    return rowLink(linkTo('correction', { election: uuid }), userText(name), texts.elections.isDraft)
+  }
   return rowOf(uuid, name || texts.elections.unnamed, texts.elections.isDraft)
 }
 

@@ -18,10 +18,11 @@ import {
 } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, userText } from '../../../office/html.ts'
+import { withCopiesInPlace } from '../../model/changes/listed.ts'
 import type { Listed } from '../../model/network-cache.ts'
 import { membersOf } from '../../model/polls.ts'
-import { loadElection } from '../../model/situation.ts'
-import { dueTasks } from '../../model/tasks/index.ts'
+import { voteTasks } from '../../model/tasks/vote.ts'
+import { loadVote } from '../../model/vote.ts'
 import { copyLink } from '../draft/links.ts'
 import { linkButton, list, paragraph, rowLink } from '../frame/components.ts'
 import { formatOf } from '../frame/format.ts'
@@ -106,7 +107,7 @@ export function statusText(texts: Texts, known: ElectionSummary | ElectionRecord
 /** Returns the page of a poll; undefined if the network has none with this id. */
 export async function pollScreen(request: PageRequest, id: string): Promise<Screen | undefined> {
   const { network } = request
-  const elections = (await network!.elections()).value ?? []
+  const elections = await withCopiesInPlace(network!, (await network!.elections()).value ?? [])
   const members = new Set(await membersOf(network!, id))
   const entry = entriesOf(elections, members).find((one) => one.id === id && one.groups.length > 0)
   if (entry === undefined) return undefined
@@ -150,8 +151,8 @@ function groupRow({ name, election }: Group, about: string): Html {
 }
 
 async function nextTask(request: PageRequest, { election: summary }: Group): Promise<string | undefined> {
-  const election = await loadElection(request, summary.uuid)
-  const [next] = election ? dueTasks(election.situation) : []
+  const vote = await loadVote(request, summary.uuid)
+  const [next] = vote ? voteTasks(vote).due : []
   const t = request.texts.elections
   return next && `${next.state === 'todo' ? t.next : t.states.awaited}: ${t.tasks[next.id]}`
 }

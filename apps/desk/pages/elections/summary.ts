@@ -6,11 +6,11 @@ import { nameOf } from '../../../office/names.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { hasOwnKey } from '../../model/tasks/task.ts'
 import { publishedLook } from '../appearance/shown.ts'
+import { differenceRows, differencesHtml } from '../changes/differences.ts'
 import { draftWords } from '../draft/preview.ts'
 import { type Content, details, type Fact, paragraph, stack } from '../frame/components.ts'
 import type { PageRequest } from '../page.ts'
-import { eachPaperHtml } from '../series/parts.ts'
-import { ballotHtml, differencesHtml, doubtsHtml, rulesLink, termsHtml } from './terms.ts'
+import { ballotsHtml, doubtsHtml, rulesLink, termsHtml } from './terms.ts'
 
 /**
  * Returns the parts above and below the button. The terms are folded if the clerk has seen them, also as those
@@ -26,7 +26,7 @@ export async function electionSummary(
   const looks = await Promise.all(records.map((record) => publishedLook(network!, record)))
   const offices = await network!.knownOffices()
   const words = await draftWords(texts)
-  const ballots = records.map((record, i) => ballotHtml(words, record, looks[i]))
+  const ballots = records.map((record, i) => ({ election: record, look: looks[i]! }))
   const origin: readonly Fact[] = [
     [texts.keys.offices.administrator, userText(nameOf(offices, 'administrator', first.administrator))],
     [texts.elections.id, userText(uuid)],
@@ -34,7 +34,7 @@ export async function electionSummary(
   // Ballot papers with the same terms show them once.
   const terms = records.map((record) => stack([termsHtml(texts, record, origin), doubtsHtml(texts, record)]))
   const whole = [
-    papers ? eachPaperHtml(texts, papers.series, ballots) : ballots,
+    ballotsHtml(words, ballots, papers?.series),
     terms.filter((one, i) => terms.findIndex(({ text }) => text === one.text) === i),
   ]
   const copies = await Promise.all(
@@ -43,7 +43,8 @@ export async function electionSummary(
       const original = corrects && (await network!.election(corrects)).value?.record
       if (!original) return undefined
       const isKnown = hasOwnKey(situation, original.roll?.signers)
-      return { ...differencesHtml(texts, original, record), isKnown }
+      const rows = await differenceRows(texts, original, record)
+      return { content: differencesHtml(texts, rows), isPlain: rows.every((row) => row.isPlain), isKnown }
     }),
   )
   const isFolded = hasSeenBallot || copies.every((one) => one?.isKnown && one.isPlain)

@@ -6,6 +6,7 @@ import type { Reading } from '../../model/network-cache.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { deadlineOf } from '../../model/tasks/deadlines.ts'
 import { type Situation, type Task, type TaskId, tasksOf } from '../../model/tasks/index.ts'
+import type { VoteTask } from '../../model/tasks/vote.ts'
 import { namesMaker } from '../../model/voters/maker.ts'
 import { details, paragraph, remark, stack } from '../frame/components.ts'
 import { readyText } from '../frame/fields.ts'
@@ -24,6 +25,7 @@ const OTHER_PAGES: Readonly<Partial<Record<TaskId, string | undefined>>> = {
   cast: 'mail',
   'spare-letter': 'spares',
   'tell-voters': undefined,
+  correction: undefined,
   signatures: undefined,
   key: undefined,
   exchange: undefined,
@@ -34,20 +36,19 @@ const pageOf = (id: TaskId): string | undefined => (id in OTHER_PAGES ? OTHER_PA
 /** Returns the address at which the clerk does a task. */
 export function addressOf(
   { uuid, situation }: DeskElection,
-  { id, state, request }: Task,
+  { id, state, request, correction }: Task & Pick<VoteTask, 'correction'>,
 ): string | undefined {
-  if (request && id === 'requests' && state === 'todo')
+  if (correction?.edit && state === 'todo') return linkTo('correction', { election: correction.edit })
+  if (request && (id === 'requests' || id === 'correction') && state === 'todo')
     return linkTo('request', { election: uuid, request: request.id, does: 'sign' })
   if (request?.asked && id === 'finish-move')
     return linkTo('change', {
       election: uuid,
       act: actOf({ record: request.record, request: request.asked })!,
     })
-  if (request && id === 'signatures') {
-    // Only a corrected ballot paper can still lack its roll, and it has tasks of its own.
-    if (situation.acceptedRoll) return linkTo('election', { election: request.record.draft.uuid })
-    return situation.files.roll && linkTo('codes', { election: uuid })
-  }
+  if (id === 'finish-change')
+    return linkTo('spares', { election: uuid, request: situation.files.lagging![0]! })
+  if (request && id === 'signatures') return situation.files.roll && linkTo('codes', { election: uuid })
   if (id === 'delete-codes')
     return state === 'todo' ? linkTo('destroy', { election: uuid, what: 'codes' }) : undefined
   const page = state === 'blocked' ? undefined : pageOf(id)
@@ -77,8 +78,8 @@ export function pageDeadline(texts: Texts, situation: Situation, path: string): 
 /** Names the people who still have to act for a task, with a message that the clerk can send them. */
 export function awaitedHtml(
   { texts }: PageRequest,
-  { uuid, name, situation }: DeskElection,
-  { id, awaited, request }: Task,
+  { voteId, name, situation }: DeskElection,
+  { id, awaited, request, correction }: Task & Pick<VoteTask, 'correction'>,
 ): Html | undefined {
   if (awaited === undefined) return undefined
   const t = texts.elections
@@ -87,10 +88,12 @@ export function awaitedHtml(
   if (names.length === 0)
     return id === 'exchange' ? remark(texts.enrolment.exchangeUntil({ time })) : undefined
   const body = [
-    (request ? t.toRegistrar : t.toTrustee)({ election: name }),
+    (request ? t.toRegistrar : id === 'correction' ? texts.correction.message : t.toTrustee)({
+      election: name,
+    }),
     time && texts.deadlines.plain({ time }),
     // Include the id, because another administrator can draft an election with the same name.
-    `${t.id}: ${uuid}`,
+    `${t.id}: ${voteId}`,
   ]
   const text = t.message({ body: body.filter(Boolean).join('\n') })
   const sentence = (some: readonly string[], count: number): Html | undefined => {
@@ -103,7 +106,10 @@ export function awaitedHtml(
     sentence(names.slice(0, apart), apart),
     sentence(names.slice(apart), needed - apart),
     id === 'codes' && namesMaker(situation) && remark(texts.codes.withoutMaker),
-    details(t.askThem, readyText(texts, `text-${id}-${request?.id ?? ''}`, t.askThem, text)),
+    details(
+      t.askThem,
+      readyText(texts, `text-${id}-${correction?.original.draft.uuid ?? request?.id ?? ''}`, t.askThem, text),
+    ),
   ])
 }
 

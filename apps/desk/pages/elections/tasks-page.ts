@@ -1,26 +1,34 @@
-/**
- * The page of an election's tasks. What needs action comes first, and finished tasks are folded.
- */
+/** The one list of a vote's tasks. What needs action comes first, and finished tasks are folded. */
 
 import {
+  closingOf,
   type ElectionRecord,
   isPollId,
   isVoid,
+  isVoided,
   madeChanges,
   statusOf,
 } from '../../../../core/ledger/index.ts'
 import { type Html, html } from '../../../office/html.ts'
 import { isChangeable } from '../../../office/plans/changes/scope.ts'
+import { READING_FRESH_MS } from '../../limits.ts'
 import { finishFollowUp } from '../../model/follow-ups.ts'
+import { recordsOf } from '../../model/members.ts'
 import { type DeskElection, loadElection, takenId } from '../../model/situation.ts'
+import { GIVEN_UP, isAdministratorOf } from '../../model/tasks/correction.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
 import { mayLogIn } from '../../model/tasks/enrolment.ts'
-import { dueTasks, tasksOf } from '../../model/tasks/index.ts'
-import { isRegistrar, type Task } from '../../model/tasks/task.ts'
-import { copyHtml } from '../changes/copy.ts'
-import { courseHtml } from '../changes/page.ts'
+import { dueTasks } from '../../model/tasks/index.ts'
+import { isRegistrar } from '../../model/tasks/task.ts'
+import { type DeskVote, type VoteTask, voteTasks } from '../../model/tasks/vote.ts'
+import { loadVote } from '../../model/vote.ts'
+import { followUpsFile } from '../../store/follow-ups.ts'
+import { copyHtml, correctButton } from '../changes/copy.ts'
+import { courseHtml } from '../changes/parts.ts'
 import { draftLinks } from '../draft/links.ts'
 import {
+  actions,
+  block,
   details,
   heading,
   largePanel,
@@ -33,14 +41,14 @@ import {
 } from '../frame/components.ts'
 import { problemHtml } from '../frame/problem.ts'
 import { about } from '../frame/subject.ts'
+import { workingScreen, workReport } from '../frame/working.ts'
 import { isPastMeeting, toMeeting } from '../meeting/entries.ts'
 import { linkTo, type Page, type PageRequest, type Screen } from '../page.ts'
-import { paperLinks, seriesOfPaper } from '../series/parts.ts'
-import { TASKS_OF_PAPER } from '../series/routes.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { tableLinks } from '../voters/table.ts'
-import { dueHtml } from './due.ts'
+import { dueHtml, taskName } from './due.ts'
 import { unknownElection } from './election-page.ts'
+import { papersHtml } from './papers.ts'
 import { pollScreen, statusText } from './poll.ts'
 import { addressOf, awaitedHtml, deadlineHtml, staleHtml } from './task-parts.ts'
 
@@ -50,58 +58,73 @@ export const tasksPage: Page = {
     const uuid = request.query.election ?? ''
     const poll = isPollId(uuid) ? await pollScreen(request, uuid) : undefined
     if (poll !== undefined) return poll
-    const election = await loadElection(request, uuid)
-    if (election?.poll !== undefined) return { goTo: linkTo('election', { election: election.poll }) }
-    if (election === undefined) return unknownElection(request)
+    const place = linkTo('election', { election: uuid })
+    const working = workingScreen(request, place)
+    if (working !== undefined) return working
+    const vote = await loadVote(request, uuid)
+    if (vote === undefined) return unknownElection(request)
+    const election = vote.current
+    const id = election.poll ?? vote.id
+    if (id !== uuid) return { goTo: linkTo('election', { election: id }) }
     const meeting = toMeeting(election.slowest?.record)
     // The members of a cancelled meeting must still be told, and the results of a past one declared.
     const isOwed = election.kind === 'meeting' && dueTasks(election.situation).length > 0
     if (meeting !== undefined && !isOwed) return meeting
-    const screen = await about(request, election, (local) => screenOf(local, election))
+    const screen = await about(request, election, (local) => screenOf(local, vote))
     const taken = await takenId(request, election)
     const { texts } = request
     const { situation } = election
     const content = taken ? problemHtml(texts, taken) : paragraph(texts.successor.removed)
     const when = taken !== undefined || (situation.isRemoved === true && isRegistrar(situation))
-    return { ...screen, notices: [{ rank: 'act', when, content }] }
+    return {
+      ...screen,
+      body: [workReport(request, place), screen.body],
+      notices: [{ rank: 'act', when, content }],
+    }
   },
   submit: async (request, form) => {
     const election = await loadElection(request, form.text('election'))
     if (election === undefined) return unknownElection(request)
     await finishFollowUp(request, election.situation, form.text('done'))
+    const paper = recordsOf(election).find((one) => isVoid(one) && one.draft.uuid === form.text('cancelled'))
+    if (paper !== undefined)
+      await followUpsFile(request.folder, paper.draft.uuid).change((file) => ({
+        ...file,
+        done: [...file.done, GIVEN_UP],
+      }))
     return { goTo: linkTo('election', { election: election.uuid }) }
   },
 }
 
-async function screenOf(request: PageRequest, election: DeskElection): Promise<Screen> {
+async function screenOf(request: PageRequest, vote: DeskVote<DeskElection>): Promise<Screen> {
+  const { current: election, corrections } = vote
   const { texts, now } = request
   const { uuid, name, reading, slowest, situation } = election
   const t = texts.elections
   const record = slowest?.record
   const title = name || t.unnamed
   const back = ['elections', t.title] as const
+  const { due, others } = voteTasks(vote)
+  const first = await firstHtml(request, vote, due)
+  const papers = await papersHtml(request, election, corrections)
   if (record && isVoid(record)) {
-    const due = dueTasks(situation)
-    const body = [
-      due.length > 0 && (await dueHtml(request, election, due)),
+    const end =
       isPastMeeting(record) && statusOf(record) !== 'cancelled'
         ? paragraph(link(linkTo('meeting', { election: uuid }), texts.ending.toMeeting))
-        : await abandoned(request, election, record),
-    ]
-    return { title, back, body }
+        : await (corrections.length > 0 && !isVoided(record)
+            ? courseHtml(request, record)
+            : abandoned(request, election, record))
+    return { title, back, body: [first, end, papers] }
   }
-  const series = seriesOfPaper(election)
-  const tasks = tasksOf(situation).filter(({ id }) => series === undefined || TASKS_OF_PAPER.includes(id))
-  const due = dueTasks(situation, tasks)
   // The result stays in sight, because clerks return to it.
-  const finished = tasks.filter(
+  const finished = others.filter(
     ({ id, state }) => ['done', 'passed'].includes(state) && id !== 'result' && id !== 'provisional',
   )
   const changes = linkTo('changes', { election: uuid })
   const evidence = link(linkTo('enrolment', { election: uuid }), texts.enrolment.bringTitle)
-  const rowOf = (task: Task): Html => row(request, election, task)
+  const rowOf = (task: VoteTask<DeskElection>): Html => row(request, vote, task)
   const parts = (['before', 'during', 'after'] as const).map((part) => {
-    const own = tasks.filter((task) => task.part === part && !due.includes(task) && !finished.includes(task))
+    const own = others.filter((task) => task.part === part && !finished.includes(task))
     return own.length > 0 && [heading(t.parts[part]), list(own.map(rowOf), 'tasks')]
   })
   return {
@@ -110,31 +133,55 @@ async function screenOf(request: PageRequest, election: DeskElection): Promise<S
     body: [
       staleHtml(request, reading),
       record && statusOf(record) !== 'closed' && paragraph(statusText(texts, record)),
-      due.length > 0 ? await dueHtml(request, election, due) : !series && paragraph(t.nothing),
-      series !== undefined && paragraph(link(linkTo('election', { election: series }), texts.papers.toAll)),
+      first,
       outdatedListHtml(texts, election),
       record && (await courseHtml(request, record)),
       parts,
       finished.length > 0 && details(t.finished, list(finished.map(rowOf), 'tasks')),
       mayLogIn(situation) && details(texts.draft.more, paragraph(evidence)),
+      papers,
       situation.files.voters !== undefined && tableLinks(texts, uuid),
       record &&
         (isChangeable(record, now) || madeChanges(record).length > 0) &&
-        paragraph(linkButton(changes, texts.plans.title, 'secondary')),
-      election.papers && paperLinks(texts, election.papers, 'election', (one) => statusText(texts, one)),
+        actions(correctButton(request, election), linkButton(changes, texts.plans.title, 'secondary')),
       draftLinks(texts, uuid, record),
     ],
   }
 }
 
-function row(request: PageRequest, election: DeskElection, task: Task): Html {
+/** Draws the due tasks. During a correction the desks take turns, so the page then follows the network. */
+async function firstHtml(
+  request: PageRequest,
+  vote: DeskVote<DeskElection>,
+  due: readonly VoteTask<DeskElection>[],
+): Promise<Html> {
+  const { texts, now } = request
+  const { slowest, situation } = vote.current
+  const canCopy = (one: ElectionRecord): boolean =>
+    isVoid(one) && now < closingOf(one) && isAdministratorOf(one, situation)
+  const isIdle = !isVoid(slowest?.record) && !recordsOf(situation).some(canCopy)
+  const turn = {
+    id: 'turn',
+    'data-version': due.map(({ id, state }) => `${id} ${state}`).join(),
+    'data-follows':
+      due.some((task) => task.correction && task.state === 'awaited') &&
+      linkTo('election', { election: vote.id }),
+    'data-every': READING_FRESH_MS,
+  }
+  return block(
+    turn,
+    due.length > 0 ? await dueHtml(request, vote, due) : isIdle && paragraph(texts.elections.nothing),
+  )
+}
+
+function row(request: PageRequest, vote: DeskVote, task: VoteTask<DeskElection>): Html {
   const { texts } = request
   const t = texts.elections
-  const { id, state, obstacle, isOptional } = task
+  const { state, obstacle, isOptional, election } = task
   const address = addressOf(election, task)
   const isOffered = isOptional === true && state === 'todo'
   const [look, text] = isOffered ? ['optional', t.optional] : [state, t.states[state]]
-  const name = html`<span>${t.tasks[id]}</span> <span class="state state-${look}">${text}</span>`
+  const name = html`<span>${taskName(texts, vote, task)}</span> <span class="state state-${look}">${text}</span>`
   return stack([
     address ? link(address, name) : paragraph(name),
     obstacle && remark(t.obstacles[obstacle]),
@@ -149,7 +196,7 @@ async function abandoned(
   record: ElectionRecord,
 ): Promise<Html> {
   const { texts } = request
-  const { uuid, situation, papers } = election
+  const { uuid, situation } = election
   const { reason } = record
   const t = texts.elections
   // If roll and election key were ready, only the key of the return codes can have been missing.
@@ -163,7 +210,6 @@ async function abandoned(
   return stack([
     statusOf(record) === 'abandoned' ? largePanel(why) : await courseHtml(request, record),
     await copyHtml(request, election, record),
-    papers && paperLinks(texts, papers, 'election', (one) => statusText(texts, one)),
     madeChanges(record).length > 0 &&
       paragraph(link(linkTo('changes', { election: uuid }), texts.plans.title)),
     situation.files.voters !== undefined &&

@@ -1,10 +1,11 @@
-/** Draws the terms of a draft or a published election: its ballot, times and powers, and a copy's differences. */
+/** Draws the terms of a draft or a published election: its ballots, times and powers. */
 
 import { readDescription } from '../../../../client/index.ts'
+import { groupBy } from '../../../../core/base/index.ts'
+import type { PaperSeries } from '../../../../core/election/rules/index.ts'
 import {
   closingOf,
   companionOf,
-  type ElectionRecord,
   isRoster,
   lacksCompanion,
   pollIdIn,
@@ -15,15 +16,10 @@ import {
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
 import { isShortElection } from '../../../office/plans/drafts/terms.ts'
-import {
-  type Difference,
-  differencesOf,
-  differenceValues,
-  pathText,
-} from '../../../office/reading/drafts/differences.ts'
 import type { Look } from '../appearance/shown.ts'
 import { type DraftWords, questionsHtml, titleHtml } from '../draft/preview.ts'
 import {
+  block,
   type Content,
   type Fact,
   facts,
@@ -37,23 +33,60 @@ import {
 } from '../frame/components.ts'
 import { type LocalTexts, previewFormatOf } from '../frame/format.ts'
 import { linkTo } from '../page.ts'
+import { audienceHtml } from '../series/parts.ts'
 
-/** Draws what voters will read. */
+export interface ShownBallot {
+  readonly election: WithCompanion
+  readonly look: Look
+}
+
 export function ballotHtml(words: DraftWords, election: WithCompanion, look: Look = {}): Html {
-  const { name, description, questions } = election.draft
-  const { rules, translations = {} } = companionOf(election)
-  const languages = [translations, look.booklet?.translations ?? {}].flatMap((one) => Object.entries(one))
+  return ballotsHtml(words, [{ election, look }])
+}
+
+/** Draws what voters will read. The head and the translations that all ballot papers share stand once. */
+export function ballotsHtml(words: DraftWords, ballots: readonly ShownBallot[], series?: PaperSeries): Html {
+  const { texts } = words
+  const titleOf = ({ election, look }: ShownBallot, name = election.draft.name): Html =>
+    titleHtml(name, readDescription(election.draft.description).text, look)
+  const questionsOf = ({ election, look }: ShownBallot): Content =>
+    !isRoster(election) && questionsHtml(words, election.draft.questions, companionOf(election).rules, look)
+  const first = ballots[0]!
+  if (series === undefined)
+    return sheet([titleOf(first), questionsOf(first), translationsHtml(texts, translationsIn(first))])
+  const isHeadShared = ballots.every((one) => titleOf(one, '').text === titleOf(first, '').text)
+  const translations = ballots.map(translationsIn)
+  const known = translations.map((rows) => new Set(rows.map((row) => JSON.stringify(row))))
+  const isShared = (row: TranslatedText): boolean => known.every((rows) => rows.has(JSON.stringify(row)))
   return sheet([
-    titleHtml(name, readDescription(description).text, look),
-    !isRoster(election) && questionsHtml(words, questions, rules, look),
-    languages.map(([language, pairs]) => [
-      subheading(words.texts.decision.translations({ language })),
-      list(
-        Object.entries(pairs).map(
-          ([original, text]) => html`${userText(original)}<br><strong>${userText(text)}</strong>`,
+    isHeadShared && titleOf(first, series.name),
+    translationsHtml(texts, translations[0]!.filter(isShared)),
+    ballots.map((one, i) =>
+      block({ class: 'paper' }, [
+        isHeadShared ? heading(userText(one.election.draft.name)) : titleOf(one),
+        paragraph(html`${texts.papers.audience}: <strong>${audienceHtml(texts, series, i)}</strong>`),
+        questionsOf(one),
+        translationsHtml(
+          texts,
+          translations[i]!.filter((row) => !isShared(row)),
         ),
-      ),
-    ]),
+      ]),
+    ),
+  ])
+}
+
+type TranslatedText = readonly [language: string, original: string, text: string]
+
+function translationsIn({ election, look }: ShownBallot): readonly TranslatedText[] {
+  return [companionOf(election).translations, look.booklet?.translations]
+    .flatMap((one) => Object.entries(one ?? {}))
+    .flatMap(([language, pairs]) => Object.entries(pairs).map((pair) => [language, ...pair] as const))
+}
+
+function translationsHtml(texts: Texts, rows: readonly TranslatedText[]): Content {
+  return [...groupBy(rows, ([language]) => language)].map(([language, own]) => [
+    subheading(texts.decision.translations({ language })),
+    list(own.map(([, original, text]) => html`${userText(original)}<br><strong>${userText(text)}</strong>`)),
   ])
 }
 
@@ -103,43 +136,6 @@ export function doubtsHtml(texts: Texts, record: WithCompanion): Html {
     readDescription(draft.description).file && paragraph(html`${texts.elections.readTranslations} ${place}`),
     isShortElection(draft) && !isRoster(record) && paragraph(texts.draft.warnings.short),
   ])
-}
-
-/** Draws how a copy differs. `isPlain`: only texts and times are replaced, so the rows need no context. */
-export function differencesHtml(
-  texts: LocalTexts,
-  original: ElectionRecord,
-  copy: WithCompanion,
-): { readonly content: Content; readonly isPlain: boolean } {
-  const differences = differencesOf(original, copy)
-  const rows = differences.map((one): Fact => {
-    const [before, after] = differenceValues(one, previewFormatOf(texts).time).map(userText)
-    return [
-      labelOf(texts, one) ?? userText(pathText(one.path)),
-      html`<del>${before}</del><br><ins>${after}</ins>`,
-    ]
-  })
-  return {
-    content: [heading(texts.publish.differences({ count: rows.length })), rows.length > 0 && facts(rows)],
-    isPlain: differences.every((one) => labelOf(texts, one) && one.before && one.after),
-  }
-}
-
-function labelOf({ draft, publish }: Texts, { path }: Difference): string | undefined {
-  if (path[0] === 'questions' && (path[2] === 'question' || path[2] === 'answers'))
-    return draft.questionOf({ number: Number(path[1]) + 1 })
-  const labels: Readonly<Record<string, string>> = {
-    name: draft.name,
-    description: draft.description,
-    opensAt: draft.opens,
-    closesAt: draft.closes,
-    'provisions.closing.earliest': publish.earliest,
-    'provisions.closing.latest': publish.latest,
-    'provisions.spares': publish.spares,
-    'provisions.paper': publish.paper,
-    'provisions.leastBallots': publish.leastBallots,
-  }
-  return labels[path.join('.')]
 }
 
 export function rulesLink(texts: Texts, election: string): Html {

@@ -2,6 +2,7 @@
 import {
   type ElectionRecord,
   isRoster,
+  isUpcoming,
   isVoid,
   membershipOf,
   memberUuid,
@@ -22,6 +23,10 @@ export async function withoutMotions(
     const roster = id === undefined ? undefined : (await network.election(memberUuid(id, 0))).value?.record
     if (roster === undefined || !isRoster(roster)) return [entry]
     if (entry.id !== roster.draft.uuid) return []
+    // A roster never opens, so its first motion shows that the meeting has begun.
+    const motion = isUpcoming(entry.first) && (await network.election(memberUuid(id!, 1))).value?.record
+    if (motion && !isUpcoming(motion))
+      return [{ ...entry, first: { ...entry.first, phase: 'open', course: {} } }]
     // The list can be newer than the cached record.
     const wasHeld = statusOf(entry.first) === 'abandoned' && roster.roll !== undefined
     return [wasHeld ? { ...entry, first: { ...entry.first, phase: 'tallied' } } : entry]

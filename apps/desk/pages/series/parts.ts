@@ -7,16 +7,7 @@ import { textOf } from '../../../office/message.ts'
 import type { CertifiedPapers } from '../../../office/reading/chain/papers.ts'
 import { type Allotment, audienceOf } from '../../../office/register/rolls/series/allot.ts'
 import { type Members, ownRecord } from '../../model/members.ts'
-import {
-  type Content,
-  heading,
-  list,
-  panelOf,
-  paragraph,
-  rowLink,
-  stack,
-  table,
-} from '../frame/components.ts'
+import { heading, list, panelOf, rowLink, stack, table } from '../frame/components.ts'
 import { linkTo } from '../page.ts'
 
 /** Returns the id of the series if an election is one of its ballot papers. */
@@ -26,22 +17,11 @@ export function seriesOfPaper(election: Members): string | undefined {
   return member?.series.kind === 'papers' ? member.id : undefined
 }
 
-function audienceHtml(texts: Texts, series: PaperSeries, paper: number): Part {
+export function audienceHtml(texts: Texts, series: PaperSeries, paper: number): Part {
   const audience = audienceOf(series, paper)
   return audience === undefined
     ? texts.table.title
     : html`${userText(audience.column)} = ${listed(audience.values)}`
-}
-
-/** Draws the content of each paper below its number and its voters. */
-export function eachPaperHtml(texts: Texts, series: PaperSeries, contents: readonly Content[]): Html {
-  return stack(
-    contents.map((content, i) => [
-      heading(texts.papers.numbered({ number: i + 1, count: contents.length })),
-      paragraph(html`${texts.papers.audience}: <strong>${audienceHtml(texts, series, i)}</strong>`),
-      content,
-    ]),
-  )
 }
 
 /** Shows how many voters of a list get each paper, and what is wrong or doubtful about that. */

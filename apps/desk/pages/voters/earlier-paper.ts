@@ -24,16 +24,7 @@ export async function withEarlierPaper<P extends Plan>(
   const count = isOwnRoll ? earlierPaperVoters(copy, await originalsOf(network!, copy)) : 0
   if (count === 0) return signingPage(request, signing, form)
   const carry = form?.text('carry')
-  if (carry !== 'yes' && carry !== 'no') {
-    const answer = (value: string, text: string) =>
-      button(text, undefined, 'secondary', { name: 'carry', value })
-    const body = postForm(signing.path, [
-      hiddenFields(signing.fields),
-      paragraph(texts.ending.carryQuestion({ count })),
-      actions(answer('yes', texts.paper.carry), answer('no', texts.paper.noCarry)),
-    ])
-    return { title: signing.title, body }
-  }
+  if (carry !== 'yes' && carry !== 'no') return earlierPaperQuestion(request, signing, count)
   const isCarried = carry === 'yes'
   const page: Signing<P> = {
     ...signing,
@@ -45,4 +36,20 @@ export async function withEarlierPaper<P extends Plan>(
     },
   }
   return signingPage(request, page, form)
+}
+
+/** Asks about `count` earlier paper ballots. The answer comes in the field `carry`. */
+export function earlierPaperQuestion(
+  { texts }: PageRequest,
+  { title, path, fields }: Pick<Signing<Plan>, 'title' | 'path' | 'fields'>,
+  count: number,
+): PageResponse {
+  const answer = (value: string, text: string) =>
+    button(text, undefined, 'secondary', { name: 'carry', value })
+  const body = postForm(path, [
+    hiddenFields(fields),
+    paragraph(texts.ending.carryQuestion({ count })),
+    actions(answer('yes', texts.paper.carry), answer('no', texts.paper.noCarry)),
+  ])
+  return { title, body }
 }

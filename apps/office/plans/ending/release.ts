@@ -13,6 +13,7 @@ import {
   uncertainBallots,
   undecidedStrikes,
   unfinishedStrikes,
+  type WithCompanion,
 } from '../../../../core/ledger/index.ts'
 import type { Problem } from '../../problem.ts'
 import { obstacleTo, waitingActs } from '../../reading/chain/standing.ts'
@@ -68,7 +69,7 @@ export function planRelease(
 }
 
 /** Returns the most voters that one original of a copy has struck off; 0 if the copy takes no paper. */
-export function earlierPaperVoters(copy: ElectionRecord, originals: readonly ElectionRecord[]): number {
+export function earlierPaperVoters(copy: WithCompanion, originals: readonly ElectionRecord[]): number {
   const original = originals.find(({ draft }) => draft.uuid === companionOf(copy).corrects)
   if (original === undefined || provisionsOf(copy).paper === false) return 0
   return Math.max(reconciliationOf(original).struckOff, earlierPaperVoters(original, originals))

@@ -31,7 +31,7 @@ export interface Difference {
   readonly after: unknown
 }
 
-const TIME_PATH = /^(?:opensAt|closesAt|provisions\.closing\.(?:earliest|latest))$/
+export const TIME_PATH: RegExp = /^(?:opensAt|closesAt|provisions\.closing\.(?:earliest|latest))$/
 
 /** Returns the differences from the original as voters last knew it, with its moved closing and its withdrawals. */
 export function differencesOf(original: ElectionRecord, copy: WithCompanion): readonly Difference[] {
@@ -46,7 +46,9 @@ export function differencesOf(original: ElectionRecord, copy: WithCompanion): re
     )
     .map((limit) => `provisions.closing.${limit}`)
   const all = compare([], before, { ...signedFields(copy), withdrawn: [] })
-  return all.filter(({ path }) => !idle.includes(path.join('.')))
+  // The copy of a ballot paper names no series, because it takes the place of its original.
+  const isInPlace = companionOf(copy).series === undefined
+  return all.filter(({ path }) => !idle.includes(path.join('.')) && !(isInPlace && path[0] === 'series'))
 }
 
 /** Writes the old and the new value of a difference. */

@@ -94,8 +94,7 @@ describe('a corrected copy at the desk', () => {
       await browser.send('copy', { election, copy })
       await saveStep({ ...s, browser }, copy, 'details', { 'opens-date': dayIn(3), 'closes-date': dayIn(5) })
       const review = await browser.open(`publish?election=${copy}`)
-      const codes = await browser.sign(review)
-      await browser.sign(codes)
+      await browser.sign(review)
       await s.save('register.csv', readFileSync(file(s, copy, 'register.csv')))
       succeeded(
         await s.as(
@@ -112,6 +111,6 @@ describe('a corrected copy at the desk', () => {
         ),
       )
       const tasks = await (await s.restart()).open(`election?election=${copy}`)
-      for (const { text } of [review, codes, tasks]) assert.match(text, /Voters need new letters/)
+      for (const { text } of [review, tasks]) assert.match(text, /Voters need new letters/)
     }))
 })

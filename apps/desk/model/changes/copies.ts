@@ -1,0 +1,55 @@
+/** Finds the corrected copies that hold no place yet: on the network, and among the drafts of this desk. */
+import {
+  companionOf,
+  draftedAt,
+  type ElectionRecord,
+  isDraft,
+  isVoid,
+} from '../../../../core/ledger/index.ts'
+import { ElectionFolder, electionsIn } from '../../store/election.ts'
+import type { Desk } from '../desk.ts'
+import { publishedPoll } from '../groups.ts'
+
+export interface OwnCopy {
+  readonly uuid: string
+  /** The id of the election or series that it corrects. */
+  readonly corrects: string
+  /** Undefined until it is published. */
+  readonly record: ElectionRecord | undefined
+}
+
+/** Returns the id of the election or series that a folder's draft corrects, if any. */
+export async function correctedBy({ draft, journal }: ElectionFolder): Promise<string | undefined> {
+  return (await draft.read()).corrects ?? (await journal.read()).replaces
+}
+
+/** Returns this desk's copies of these elections or series, the last published first. */
+export async function ownCopies(
+  { folder: desk, network }: Desk,
+  ids: readonly string[],
+): Promise<readonly OwnCopy[]> {
+  const copies: OwnCopy[] = []
+  for (const uuid of await electionsIn(desk)) {
+    const folder = new ElectionFolder(desk, uuid)
+    // Another election's damaged files must not hide this one. Its own page reports the fault.
+    const corrects = await correctedBy(folder).catch(() => undefined)
+    if (corrects === undefined || !ids.includes(corrects) || (await publishedPoll(folder, network!))) continue
+    copies.push({ uuid, corrects, record: (await network!.election(uuid)).value?.record })
+  }
+  const timeOf = ({ record }: OwnCopy): number => (record ? draftedAt(record) : 0)
+  return copies.sort((a, b) => timeOf(b) - timeOf(a))
+}
+
+/** Returns the published copies of an election that wait for their roll, the newest first. */
+export async function pendingCopies(
+  { network }: Desk,
+  original: ElectionRecord,
+): Promise<readonly ElectionRecord[]> {
+  if (!isVoid(original) || original.course?.successor !== undefined) return []
+  const drafts = ((await network!.elections()).value ?? []).filter(isDraft)
+  const readings = await Promise.all(drafts.map(({ uuid }) => network!.election(uuid)))
+  return readings
+    .flatMap(({ value }) => value?.record ?? [])
+    .filter((one) => !isVoid(one) && companionOf(one).corrects === original.draft.uuid)
+    .sort((a, b) => draftedAt(b) - draftedAt(a))
+}

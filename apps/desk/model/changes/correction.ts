@@ -1,0 +1,177 @@
+/**
+ * Plans and signs all that one clerk can do for a correction: end the faulty ballot, publish the copy, and sign
+ * its roll. Each step follows from the network's state, so an interrupted correction goes on where it stopped.
+ */
+import {
+  type ElectionRecord,
+  eligibleOf,
+  isVoid,
+  namedMakerOf,
+  printerOf,
+  registrarsOf,
+} from '../../../../core/ledger/index.ts'
+import { fieldTime } from '../../../office/local-time.ts'
+import { openSession, type Session } from '../../../office/offices.ts'
+import { type Approved, approve, hashOfPlan, type Plan } from '../../../office/plan.ts'
+import {
+  type ChangePlan,
+  planChange,
+  planDraftWithdrawal,
+  requireInTime,
+  signChange,
+} from '../../../office/plans/changes/plan.ts'
+import type { PublicationPlan } from '../../../office/plans/drafts/plan.ts'
+import { awaits } from '../../../office/reading/chain/requests.ts'
+import { signaturesUnder } from '../../../office/reading/chain/signatures.ts'
+import { readTime } from '../../../office/reading/tables/times.ts'
+import { COPY_LEAD_MIN_MS, COPY_LEAD_MS } from '../../limits.ts'
+import { accessOf, type DraftContent } from '../../store/draft.ts'
+import { type DeskOffice, keyPath } from '../../store/keys.ts'
+import type { Desk } from '../desk.ts'
+import { settleEarlierPaper } from '../paper/strike.ts'
+import { sendDraft } from '../publication.ts'
+import { type DeskElection, loadElection } from '../situation.ts'
+import { mayKeepLetters } from '../spares.ts'
+import { cancellationsOf } from '../tasks/correction.ts'
+import { findTask } from '../tasks/index.ts'
+import { hasOwnKey, isOwnKey } from '../tasks/task.ts'
+import { planCodes, publishCodes, publishedRolls } from '../voters/codes.ts'
+import { digestOf } from '../voters/list.ts'
+import { pendingCopies } from './copies.ts'
+
+/** The steps that one signature covers. The first two are hashes of plans. */
+interface CorrectionSteps {
+  readonly ending: string | undefined
+  readonly publication: string | undefined
+  /** The digest of the list of voters, if this clerk makes the copy's roll. */
+  readonly list: string | undefined
+  readonly keepsLetters: boolean
+}
+
+export interface CorrectionPlan extends Plan<CorrectionSteps>, CorrectionInput {
+  readonly ending: ChangePlan | undefined
+}
+
+export interface CorrectionInput {
+  readonly draft: DraftContent
+  readonly publication: PublicationPlan
+  /** The faulty election, or all ballot papers of a series that has no signed roll. */
+  readonly originals: readonly ElectionRecord[]
+  readonly reason: string
+}
+
+/** Postpones an opening that has passed or is too near. `shown` is an earlier proposal, which stays if it can. */
+export function withReachableOpening(draft: DraftContent, now: number, shown = ''): DraftContent {
+  const timeOf = (text: unknown): number => {
+    const read = readTime(String(text), now, draft.timeZone)
+    return read.ok ? read.value : Number.NaN
+  }
+  const soonest = now + COPY_LEAD_MIN_MS
+  const proposed = now + Math.min(COPY_LEAD_MS, (timeOf(draft.closesAt) - now) / 2)
+  if (!(timeOf(draft.opensAt) < soonest && proposed >= soonest)) return draft
+  const opensAt = timeOf(shown) >= soonest ? shown : fieldTime(proposed, draft.timeZone)
+  const isOvertaken = timeOf(draft.earliestClosing) <= timeOf(opensAt)
+  return { ...draft, opensAt, ...(isOvertaken && { earliestClosing: undefined, leastVoters: undefined }) }
+}
+
+/** Returns undefined while other registrars must cancel the original. `edit` is the unpublished copy. */
+export async function planCorrection(
+  desk: Desk,
+  edit: DeskElection,
+  input: CorrectionInput,
+): Promise<CorrectionPlan | undefined> {
+  const { draft, publication, originals } = input
+  const { situation, folder, journal } = edit
+  const ending = await planEnding(desk, edit, input)
+  if (ending === 'awaited') return undefined
+  const publishes = ending?.act !== 'change' || signaturesUnder(ending.requests, desk.now).missing <= 1
+  const [original, first] = [originals[0]!, publication.content.drafts[0]!]
+  const copy = { ...first, draft: first }
+  const maker = namedMakerOf(copy) ?? original.roll?.registrar ?? printerOf(first)
+  const voters =
+    publishes && accessOf(draft) === 'letters' && isOwnKey(situation, maker) ? journal.voters : undefined
+  return {
+    ...input,
+    ending,
+    act: 'correction',
+    office: (ending ?? publication).office,
+    elections: [...(ending?.elections ?? []), ...publication.elections],
+    content: {
+      ending: ending && hashOfPlan(ending),
+      publication: publishes ? hashOfPlan(publication) : undefined,
+      list: voters && (await digestOf(folder, voters)),
+      keepsLetters: await mayKeepLetters(desk, edit, situation.registrar, original, copy),
+    },
+    problems: publication.problems,
+    warnings: publication.warnings ?? [],
+  }
+}
+
+/** Plans to end what stands in the copy's way: its original, or an earlier copy without a roll. */
+async function planEnding(
+  desk: Desk,
+  { uuid, situation }: DeskElection,
+  { originals, reason }: CorrectionInput,
+): Promise<ChangePlan | 'awaited' | undefined> {
+  const { administrator, registrar, isRemoved } = situation
+  const original = originals[0]!
+  const live = [...originals.filter((one) => !isVoid(one)), ...(await pendingCopies(desk, original))]
+  if (live.length === 0) return undefined
+  if (live.every(({ roll }) => roll === undefined))
+    return planDraftWithdrawal(live, reason, { publicKey: administrator! })
+  const asked = cancellationsOf({ original, edit: uuid }, desk.now)
+  const joined = asked.find((one) => awaits(one, registrar))
+  const hasSigned = joined === undefined && asked.some(({ signed }) => hasOwnKey(situation, signed))
+  if (hasSigned || isRemoved || !hasOwnKey(situation, registrarsOf(original))) return 'awaited'
+  return planChange(live, { kind: 'cancel' }, joined?.asked?.reason ?? reason, { publicKey: registrar! })
+}
+
+/**
+ * Takes the approved steps. It stops before one whose key has another passphrase, which then remains a task.
+ * `isCarried` says whether earlier paper ballots count, if there are any.
+ */
+export async function signCorrection(
+  desk: Desk,
+  edit: DeskElection,
+  plan: Approved<CorrectionPlan>,
+  session: Session,
+  isCarried: boolean | undefined,
+): Promise<void> {
+  const { ending, publication, draft, content } = plan
+  const sessionOf = async (office: DeskOffice): Promise<Session | undefined> => {
+    if (office === plan.office) return session
+    const key = await desk.keyring.key(office)
+    return key && openSession(session, { ...key, office, path: keyPath(desk.folder, office) }, session)
+  }
+  if (ending !== undefined) {
+    const outcomes = await signChange(approve(ending, content.ending!), session)
+    requireInTime(ending, outcomes)
+    if (outcomes.some(({ state }) => state !== 'made')) return
+  }
+  const administrator = content.publication && (await sessionOf('administrator'))
+  if (!administrator) return
+  await sendDraft(desk, edit.folder, draft, approve(publication, content.publication), administrator)
+  const registrar = content.list && (await sessionOf('registrar'))
+  if (!registrar) return
+  desk.network!.forgetAll()
+  const copy = await loadElection(desk, publication.papers?.id ?? edit.uuid, true)
+  if (copy === undefined || !(await signRoll(desk, copy, plan, registrar))) return
+  if (isCarried !== undefined) await settleEarlierPaper(desk, copy.uuid, isCarried, registrar)
+}
+
+/** Signs the copy's roll, unless its plan has anything that the clerk has not seen. */
+async function signRoll(
+  desk: Desk,
+  copy: DeskElection,
+  { content, originals }: Approved<CorrectionPlan>,
+  session: Session,
+): Promise<boolean> {
+  const { voters } = copy.journal
+  if (voters === undefined || findTask(copy.situation, 'codes')?.state !== 'todo') return false
+  if (publishedRolls(copy).length > 0 || (await digestOf(copy.folder, voters)) !== content.list) return false
+  const { problems, keepsCodes, count } = await planCodes(desk, copy, voters)
+  const hasNewVoters = count > (eligibleOf(originals[0]!)?.voters ?? count)
+  if (problems.length > 0 || keepsCodes !== content.keepsLetters || hasNewVoters) return false
+  await publishCodes(desk, copy, voters, session)
+  return true
+}

@@ -1,0 +1,49 @@
+/**
+ * Writes the public reason of a cancellation that begins a correction. The ledger takes a corrected copy only
+ * after the cancellation. So the reason is all that other desks know of the edit, and its arrow tells them,
+ * in any language, that a copy will follow.
+ */
+import { utf8 } from '../../../../core/base/index.ts'
+import { type ChangeRequest, MAX_CHANGE_REASON_BYTES, type WholeAct } from '../../../../core/ledger/index.ts'
+
+const ARROW = ' → '
+/** Maximum number of characters that a reason quotes of one text. Two such quotes always fit. */
+const QUOTE_LENGTH_MAX = 30
+/** How many equal characters a quote keeps before the first one that differs. */
+const CONTEXT_LENGTH = 12
+
+export function beginsCorrection(
+  request: Pick<ChangeRequest, 'reason'> & { readonly change: WholeAct },
+): boolean {
+  return request.change.kind === 'cancel' && request.reason.includes(ARROW)
+}
+
+/** Returns a typed reason that announces `outcome`. */
+export function announcing(reason: string, outcome: string): string {
+  return reason.includes(ARROW) ? reason : reason + ARROW + outcome
+}
+
+/** Returns a reason that quotes as many replacements as fit. `title` is one word. */
+export function correctionReason(
+  title: string,
+  replacements: readonly (readonly [string, string])[],
+): string {
+  const quotes = replacements.map(quote)
+  for (let count = quotes.length; ; count--) {
+    const reason = `${title}: ${quotes.slice(0, count).join('; ')}${count < quotes.length ? ' …' : ''}`
+    if (count <= 1 || utf8(reason).length <= MAX_CHANGE_REASON_BYTES) return reason
+  }
+}
+
+function quote(texts: readonly [string, string]): string {
+  const [before = [], after = []] = texts.map((text) => [
+    ...(text.replace(/[\s\p{Cc}\p{Cs}\p{Bidi_Control}]+/gu, ' ').trim() || '–'),
+  ])
+  const isShort = Math.max(before.length, after.length) <= QUOTE_LENGTH_MAX
+  const firstDifference = [...before, ''].findIndex((character, i) => character !== after[i])
+  const start = isShort ? 0 : Math.max(0, firstDifference - CONTEXT_LENGTH)
+  const end = start + QUOTE_LENGTH_MAX
+  return [before, after]
+    .map((text) => `${start > 0 ? '…' : ''}${text.slice(start, end).join('')}${text.length > end ? '…' : ''}`)
+    .join(ARROW)
+}

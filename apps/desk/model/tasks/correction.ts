@@ -1,0 +1,119 @@
+/**
+ * The one task of a correction. The ledger fixes the order of its stages: the registrars cancel the faulty
+ * ballot, the administrator publishes the copy, and the registrars sign its roll. The clerk edits before all that.
+ */
+import { equalBytes } from '../../../../core/base/index.ts'
+import {
+  administratorOf,
+  canBeCopied,
+  closingOf,
+  type ElectionRecord,
+  isVoid,
+  isVoided,
+  madeChanges,
+  membershipOf,
+  registrarsOf,
+} from '../../../../core/ledger/index.ts'
+import { isChangeable } from '../../../office/plans/changes/scope.ts'
+import { requestsOf, type SignatureRequest } from '../../../office/reading/chain/requests.ts'
+import { CONTEST_MS } from '../../limits.ts'
+import { beginsCorrection } from '../changes/reason.ts'
+import { dueTasks, tasksOf } from './index.ts'
+import { SAFEKEEPING } from './safekeeping.ts'
+import { isRegistrar, type Situation, signing, type TaskStatus, todo } from './task.ts'
+
+/** The id of the follow-up with which a clerk leaves a ballot cancelled. */
+export const GIVEN_UP = 'correction'
+
+/** An election, or all ballot papers of a series, as far as tasks depend on it. */
+export interface VotePart {
+  readonly situation: Situation
+}
+
+export interface Correction<P extends VotePart = VotePart> {
+  /** The election or ballot paper with the mistake. */
+  readonly original: ElectionRecord
+  /** The uuid of this desk's unpublished draft. */
+  readonly edit?: string | undefined
+  /** The published copy. It takes the original's place when its roll is accepted. */
+  readonly copy?: P | undefined
+  /** Whether a copy from this desk has missed its opening. */
+  readonly hasLapsed?: boolean
+}
+
+export type CorrectionStage = 'edit' | 'cancel' | 'publish' | 'roll'
+
+export function isAdministratorOf(record: ElectionRecord, { administrator }: Situation): boolean {
+  return administrator !== undefined && equalBytes(administrator, administratorOf(record))
+}
+
+/** Whether a copy could take an election's place, now or after a cancellation. */
+export function isCorrectable(record: ElectionRecord, now: number): boolean {
+  return isChangeable(record, now) || (canBeCopied(record) && record.course?.successor === undefined)
+}
+
+/** Whether a correction is begun, and neither finished nor given up. */
+export function isUnfinished(correction: Correction, { now, files }: Situation): boolean {
+  const { original, edit, copy, hasLapsed = false } = correction
+  if (!isCorrectable(original, now)) return false
+  if (edit !== undefined || copy !== undefined) return true
+  if (!isVoid(original)) return cancellationsOf(correction, now).length > 0
+  if (files.followedUp?.[original.draft.uuid]?.includes(GIVEN_UP)) return false
+  if (now >= Math.max(closingOf(original), (original.course?.cancelledAt ?? 0) + CONTEST_MS)) return false
+  // Registrars void a result in order to vote again.
+  if (isVoided(original)) return true
+  // Papers without a roll are drafted anew as a whole, so no copy follows their withdrawal.
+  if (original.roll === undefined && membershipOf(original) !== undefined) return hasLapsed
+  return hasLapsed || madeChanges(original).some(({ request }) => beginsCorrection(request))
+}
+
+/** Returns the waiting requests that make room for the copy. At the desk with the edit, any reason does. */
+export function cancellationsOf({ original, edit }: Correction, now: number): readonly SignatureRequest[] {
+  return requestsOf([original], now).filter(
+    ({ asked, missing, waiting }) =>
+      missing > 0 &&
+      asked?.change.kind === 'cancel' &&
+      (waiting?.whole?.elections ?? 1) === 1 &&
+      (edit !== undefined || beginsCorrection(asked)),
+  )
+}
+
+export function correctionStage(correction: Correction, now: number): CorrectionStage {
+  const { original, edit, copy } = correction
+  if (isVoid(original)) return copy !== undefined && edit === undefined ? 'roll' : 'publish'
+  const canWithdraw = edit !== undefined && original.roll === undefined
+  return canWithdraw || cancellationsOf(correction, now).length === 0 ? 'edit' : 'cancel'
+}
+
+/** Returns the next step of an unfinished correction. In the stage `roll`, it is a task of the copy. */
+export function correctionTask(correction: Correction, situation: Situation): TaskStatus {
+  const { original, copy } = correction
+  const { now, nameOf, isRemoved } = situation
+  const waitingFor = (names: readonly string[]): TaskStatus => ({
+    id: 'correction',
+    state: 'awaited',
+    awaited: { names, needed: 1, until: 0 },
+  })
+  switch (correctionStage(correction, now)) {
+    case 'edit':
+      return original.roll === undefined || (isRegistrar(situation) && !isRemoved)
+        ? todo('correction')
+        : waitingFor(registrarsOf(original).map((key) => nameOf(key)))
+    case 'cancel':
+      return signing('correction', cancellationsOf(correction, now), situation)
+    case 'publish':
+      return isAdministratorOf(original, situation)
+        ? todo('correction')
+        : waitingFor([situation.administratorName ?? original.draft.administratorName ?? ''])
+    case 'roll': {
+      const steps = tasksOf(copy!.situation).filter(
+        ({ part, id }) => (part === 'before' && !SAFEKEEPING.includes(id)) || id === 'successor',
+      )
+      return (
+        dueTasks(copy!.situation, steps)[0] ??
+        steps.find(({ state }) => state === 'awaited') ??
+        waitingFor([])
+      )
+    }
+  }
+}

@@ -1,0 +1,88 @@
+/** Joins the tasks of all papers and corrections of a vote into its one list. */
+import { isVoid } from '../../../../core/ledger/index.ts'
+import {
+  type Correction,
+  cancellationsOf,
+  correctionStage,
+  correctionTask,
+  type VotePart,
+} from './correction.ts'
+import { dueTasks, tasksOf } from './index.ts'
+import { blocked, type Task, type TaskId } from './task.ts'
+
+/** The desk's unit of work: a list of current ballot papers. A plain election is a list of one. */
+export interface DeskVote<P extends VotePart = VotePart> {
+  /** The first id, which stays through all corrections. */
+  readonly id: string
+  /** The current papers. */
+  readonly current: P
+  readonly corrections: readonly Correction<P>[]
+  /** The corrected papers that have other codes than the rest, and so letters of their own. */
+  readonly reissued: readonly P[]
+}
+
+export interface VoteTask<P extends VotePart = VotePart> extends Task {
+  /** The election on whose page the clerk does the task. */
+  readonly election: P
+  readonly correction?: Correction<P>
+}
+
+export interface VoteTasks<P extends VotePart> {
+  /** The tasks that need action now, the most urgent first. */
+  readonly due: readonly VoteTask<P>[]
+  /** All other tasks, in the order of the vote's course. */
+  readonly others: readonly VoteTask<P>[]
+}
+
+const OF_NEW_CODES: readonly TaskId[] = ['return-key', 'letters', 'mail', 'unreached']
+
+export function voteTasks<P extends VotePart>({ current, corrections, reissued }: DeskVote<P>): VoteTasks<P> {
+  const { situation } = current
+  const steps = corrections.map((correction): VoteTask<P> => {
+    const election = correctionStage(correction, situation.now) === 'roll' ? correction.copy! : current
+    return { part: 'before', ...correctionTask(correction, situation), election, correction }
+  })
+  // A result could influence the people who are still to vote on the corrected paper.
+  const lacksPaper = corrections.some(({ original }) => isVoid(original))
+  const own = tasksOf(situation).map((task) =>
+    lacksPaper && task.id === 'release' && task.state === 'todo'
+      ? { ...task, ...blocked(task.id, 'others-vote') }
+      : task,
+  )
+  const lists = [
+    split(current, own),
+    ...reissued.map((paper) =>
+      split(
+        paper,
+        tasksOf(paper.situation).filter(({ id }) => OF_NEW_CODES.includes(id)),
+      ),
+    ),
+  ]
+  const isApart = (task: VoteTask<P>): boolean => !steps.some((step) => covers(step, task))
+  // A correction needs the old codes and the old register.
+  const due = lists
+    .flatMap((one) => one.due)
+    .filter((task) => isApart(task) && !(lacksPaper && task.id === 'delete-codes'))
+  const restoring = steps.length > 0 ? due.filter(({ id }) => id === 'restore') : []
+  return {
+    due: [...new Set([...restoring, ...steps, ...due])],
+    others: lists.flatMap(({ others }) => others).filter(isApart),
+  }
+}
+
+function split<P extends VotePart>(election: P, tasks: readonly Task[]): VoteTasks<P> {
+  const due = dueTasks(election.situation, tasks)
+  return {
+    due: due.map((task) => ({ ...task, election })),
+    others: tasks.filter((task) => !due.includes(task)).map((task) => ({ ...task, election })),
+  }
+}
+
+/** Whether a correction's step stands for a task. Voters hear of a correction once, when the copy is ready. */
+function covers(step: VoteTask, { id, election, request }: VoteTask): boolean {
+  if (id === step.id && (election === step.election || id === 'successor')) return true
+  const correction = step.correction!
+  if (request?.record.draft.uuid !== correction.original.draft.uuid) return false
+  if (id === 'tell-voters') return isVoid(correction.original)
+  return cancellationsOf(correction, election.situation.now).some((one) => one.id === request.id)
+}

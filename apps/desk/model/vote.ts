@@ -1,0 +1,61 @@
+/** Loads a whole vote by any of its ids: that of the series, of a ballot paper, or of a corrected copy. */
+import { isUuid } from '../../../core/election/index.ts'
+import { isCopy, isVoid, statusOf } from '../../../core/ledger/index.ts'
+import { ElectionFolder } from '../store/election.ts'
+import { ownCopies, pendingCopies } from './changes/copies.ts'
+import type { Desk } from './desk.ts'
+import { latestUuid, recordsOf, resolveElection } from './members.ts'
+import { type DeskElection, loadElection } from './situation.ts'
+import { type Correction, isUnfinished } from './tasks/correction.ts'
+import { hasDigits } from './tasks/digits.ts'
+import type { DeskVote } from './tasks/vote.ts'
+
+/** Returns undefined if neither the desk nor the network has the vote. */
+export async function loadVote(desk: Desk, anyId: string): Promise<DeskVote<DeskElection> | undefined> {
+  if (!isUuid(anyId)) return undefined
+  const network = desk.network!
+  const { voteId } = await resolveElection(network, new ElectionFolder(desk.folder, anyId))
+  // A ballot paper stands alone until its series is complete.
+  for (const id of new Set([voteId, anyId])) {
+    const placed = await loadElection(desk, await latestUuid(network, id))
+    if (placed === undefined) continue
+    const corrections = await correctionsIn(desk, placed)
+    const current = (placed.kind === 'election' && corrections[0]?.copy) || placed
+    return { id, current, corrections, reissued: await reissuedIn(desk, placed) }
+  }
+  return undefined
+}
+
+async function correctionsIn(
+  desk: Desk,
+  election: DeskElection,
+): Promise<readonly Correction<DeskElection>[]> {
+  const records = election.kind === 'meeting' ? [] : recordsOf(election)
+  if (records.length === 0) return []
+  const all = await ownCopies(desk, [election.uuid, ...records.map(({ draft }) => draft.uuid)])
+  const corrections = records.map(async (original, i) => {
+    // The first paper stands for a series that is drafted anew as a whole.
+    const own = all.filter(
+      ({ corrects }) => corrects === original.draft.uuid || (i === 0 && corrects === election.uuid),
+    )
+    const [pending] = await pendingCopies(desk, original)
+    const last = own[0]?.record
+    return {
+      original,
+      edit: own.find(({ record }) => record === undefined)?.uuid,
+      copy: pending && (await loadElection(desk, pending.draft.uuid)),
+      hasLapsed: last !== undefined && statusOf(last) === 'abandoned',
+    }
+  })
+  return (await Promise.all(corrections)).filter((one) => isUnfinished(one, election.situation))
+}
+
+async function reissuedIn(desk: Desk, election: DeskElection): Promise<readonly DeskElection[]> {
+  const copies = election.papers ? recordsOf(election).filter((one) => isCopy(one) && !isVoid(one)) : []
+  const loaded = await Promise.all(copies.map(({ draft }) => loadElection(desk, draft.uuid)))
+  const hasNewCodes = ({ journal, situation }: DeskElection): boolean =>
+    journal.needsLetters === true ||
+    (journal.codesFrom ?? election.uuid) !== election.uuid ||
+    hasDigits(situation)
+  return loaded.flatMap((one) => (one && hasNewCodes(one) ? [one] : []))
+}

@@ -1,0 +1,195 @@
+/** The page on which a clerk reviews an edit, and signs all steps of the correction that this desk can take. */
+import { type ElectionRecord, isVoid, openingOf } from '../../../../core/ledger/index.ts'
+import { userText } from '../../../office/html.ts'
+import { byElectorate, type PublicationPlan } from '../../../office/plans/drafts/plan.ts'
+import { earlierPaperVoters } from '../../../office/plans/ending/release.ts'
+import { signaturesUnder } from '../../../office/reading/chain/signatures.ts'
+import { allot } from '../../../office/register/rolls/series/allot.ts'
+import { correctedBy } from '../../model/changes/copies.ts'
+import {
+  type CorrectionPlan,
+  planCorrection,
+  signCorrection,
+  withReachableOpening,
+} from '../../model/changes/correction.ts'
+import { correctionReason } from '../../model/changes/reason.ts'
+import { draftProblems } from '../../model/draft.ts'
+import { isSent } from '../../model/draft-editing.ts'
+import { originalsOf, recordsOf, resolveElection } from '../../model/members.ts'
+import { planDraft } from '../../model/publication.ts'
+import { type DeskElection, loadElection } from '../../model/situation.ts'
+import { surroundingsOf } from '../../model/surroundings.ts'
+import { lacksFiles } from '../../model/tasks/before.ts'
+import { findTask } from '../../model/tasks/index.ts'
+import { acceptedList } from '../../model/voters/list.ts'
+import { accessOf } from '../../store/draft.ts'
+import { ElectionFolder } from '../../store/election.ts'
+import { planHtml, refusalHtml } from '../draft/publish.ts'
+import { electionPage } from '../elections/election-page.ts'
+import { rulesLink } from '../elections/terms.ts'
+import type { Form } from '../forms.ts'
+import {
+  type Content,
+  details,
+  facts,
+  heading,
+  linkButton,
+  list,
+  paragraph,
+  remark,
+} from '../frame/components.ts'
+import type { LocalTexts } from '../frame/format.ts'
+import { type Signing, signingPage } from '../frame/signing.ts'
+import { linkTo, type Page, type PageRequest, type PageResponse } from '../page.ts'
+import { allotmentHtml } from '../series/parts.ts'
+import { earlierPaperQuestion } from '../voters/earlier-paper.ts'
+import { editLinks, withdrawnHtml } from './copy.ts'
+import { type DifferenceRow, differenceRows, differencesHtml } from './differences.ts'
+
+const PATH = 'correction'
+
+export const correctionPage: Page = electionPage({
+  path: PATH,
+  show: review,
+  submit: review,
+  readsAnew: true,
+})
+
+async function review(request: PageRequest, edit: DeskElection, form?: Form): Promise<PageResponse> {
+  const { texts, now, network } = request
+  const { uuid, folder, situation } = edit
+  const corrects = await correctedBy(folder)
+  if (corrects === undefined || edit.members.length > 0 || edit.poll) return onward(request, edit)
+  const title = texts.plans.acts.correct
+  const refusal = (content: Content): PageResponse => ({ title, body: [content, editLinks(texts, uuid)] })
+  const originals = recordsOf(await resolveElection(network!, new ElectionFolder(request.folder, corrects)))
+  if (originals.length === 0) return refusal(paragraph(texts.errors['no-peer']))
+  if (!situation.administrator) return refusal(paragraph(texts.elections.obstacles['not-administrator']))
+  if (originals.length > 1 && originals.some(({ roll }) => roll))
+    return refusal(paragraph(texts.correction.overtaken))
+  const stored = await folder.draft.read()
+  const timely = isSent(edit, stored, now) ? stored : withReachableOpening(stored, now, form?.text('opening'))
+  const { draft, plan: publication } = await planDraft(request, edit, timely)
+  if (draftProblems(draft, now, (await surroundingsOf(request)).genesis).length > 0)
+    return { goTo: linkTo('draft', { election: uuid, check: 'yes' }) }
+  if (!publication.ok) return refusal(refusalHtml(texts, publication.error))
+  const series = publication.value.papers?.series
+  const voters = series && (await acceptedList(folder, edit.journal))
+  const allotment = series && voters && allot(series, voters)
+  if (allotment?.faults.length) return refusal(allotmentHtml(texts, series!, allotment))
+  const rows = await rowsOf(texts, originals, publication.value)
+  const reason = reasonOf(texts, originals[0]!, rows)
+  const plan = await planCorrection(request, edit, {
+    draft,
+    publication: publication.value,
+    originals,
+    reason,
+  })
+  if (plan === undefined) return onward(request, edit)
+
+  const frame = { title, path: PATH, fields: { election: uuid, opening: draft.opensAt } }
+  const onPaper = await paperVotersIn(request, plan)
+  const carry = form?.text('carry') ?? ''
+  if (onPaper > 0 && carry !== 'yes' && carry !== 'no') return earlierPaperQuestion(request, frame, onPaper)
+  const isCarried = onPaper > 0 ? carry === 'yes' : undefined
+  const whole = await planHtml(request, edit, draft, plan.publication)
+  const isPlain = rows.every((row) => row.isPlain) && accessOf(draft) === 'letters'
+  const signing: Signing<CorrectionPlan> = {
+    ...frame,
+    plan,
+    fields: { ...frame.fields, carry },
+    summary: [
+      differencesHtml(texts, rows),
+      await withdrawnHtml(texts, originals[0]!, plan.publication.content.drafts[0]),
+      !isPlain && whole,
+      effectsHtml(request, plan, isCarried),
+    ],
+    more: [editLinks(texts, uuid), isPlain && details(texts.draft.title, whole), rulesLink(texts, uuid)],
+    signatures: plan.ending?.act === 'change' ? signaturesUnder(plan.ending.requests, now) : undefined,
+    button: texts.correction.sign,
+    sign: (approved, session) => signCorrection(request, edit, approved, session, isCarried),
+    next: linkTo(PATH, { election: uuid }),
+  }
+  return signingPage(request, signing, form)
+}
+
+/** Leads to this clerk's next step. After a failure the page stays, because its frame shows the error. */
+async function onward(request: PageRequest, edit: DeskElection): Promise<PageResponse> {
+  const { texts, work } = request
+  const { uuid, situation, acceptedRoll, slowest } =
+    (edit.poll && (await loadElection(request, edit.poll))) || edit
+  const hasFile =
+    situation.files.roll !== undefined && (!acceptedRoll || slowest!.record.draft.registrars.length > 1)
+  const hasCodes = !isVoid(slowest?.record) && (hasFile || findTask(situation, 'codes')?.state === 'todo')
+  const goTo = linkTo(lacksFiles(situation) ? 'publish-files' : hasCodes ? 'codes' : 'election', {
+    election: uuid,
+  })
+  if (work.at(linkTo(PATH, { election: edit.uuid }))?.state !== 'failed') return { goTo }
+  return { title: texts.plans.acts.correct, body: paragraph(linkButton(goTo, texts.continue)) }
+}
+
+/** Compares each paper with its original. A difference that all papers share has one row. */
+async function rowsOf(
+  texts: LocalTexts,
+  originals: readonly ElectionRecord[],
+  { content: { drafts } }: PublicationPlan,
+): Promise<readonly DifferenceRow[]> {
+  if (drafts.length !== originals.length)
+    return [
+      { label: texts.papers.title, before: `${originals.length}`, after: `${drafts.length}`, isPlain: false },
+    ]
+  const all = await Promise.all(
+    drafts.map((draft, i) => differenceRows(texts, originals[i]!, { ...draft, draft })),
+  )
+  return byElectorate(
+    drafts.map(({ name }) => name),
+    all,
+    (row) => JSON.stringify(row),
+    (row, name) => ({ ...row, label: `${name}: ${row.label}` }),
+  )
+}
+
+/** The opening is left out, because it can still move before the copy is published. */
+function reasonOf(texts: LocalTexts, { draft }: ElectionRecord, rows: readonly DifferenceRow[]): string {
+  const t = texts.correction
+  const pairs = rows
+    .filter(({ label }) => label !== texts.draft.opens)
+    .map(({ label, before, after }): [string, string] =>
+      before + after === '' ? [label, t.outcome] : [before, after],
+    )
+  return correctionReason(t.title, pairs.length > 0 ? pairs : [[draft.name, t.outcome]])
+}
+
+/** Counts the earlier paper voters, if this signature covers the copy's roll. */
+async function paperVotersIn(
+  { network }: PageRequest,
+  { content, publication, originals }: CorrectionPlan,
+): Promise<number> {
+  if (content.list === undefined) return 0
+  const draft = publication.content.drafts[0]!
+  return earlierPaperVoters({ ...draft, draft }, [
+    ...originals,
+    ...(await originalsOf(network!, originals[0]!)),
+  ])
+}
+
+function effectsHtml({ texts }: PageRequest, plan: CorrectionPlan, isCarried: boolean | undefined): Content {
+  const t = texts.correction
+  const { ending, content, originals, draft, publication } = plan
+  const original = originals[0]!
+  const isPostponed = publication.content.drafts[0]!.opensAt > openingOf(original)
+  return [
+    heading(t.effects),
+    list([
+      ending && (ending.act === 'change' ? t.cancels({ count: original.voted }) : t.withdraws),
+      content.publication ? t.publishes : t.publishesLater,
+      content.list && t.signsRoll,
+      original.roll &&
+        accessOf(draft) === 'letters' &&
+        texts.publish.letters({ areKept: content.keepsLetters }),
+      isCarried !== undefined && texts.ending.carries({ isCarried }),
+    ]),
+    isPostponed && remark(t.postponed),
+    ending && facts([[t.reason, userText(ending.requests[0]!.request.reason)]]),
+  ]
+}

@@ -1,0 +1,44 @@
+/** Lists the current ballot papers of a vote. A row says only what sets its paper apart from the others. */
+import { type ElectionRecord, isCopy, isVoid } from '../../../../core/ledger/index.ts'
+import { html, userText } from '../../../office/html.ts'
+import { recordsOf } from '../../model/members.ts'
+import type { DeskElection } from '../../model/situation.ts'
+import type { Correction } from '../../model/tasks/correction.ts'
+import { copyOffer, correctButton } from '../changes/copy.ts'
+import { courseHtml } from '../changes/parts.ts'
+import { block, type Content, heading, list, withDetailBelow } from '../frame/components.ts'
+import type { PageRequest } from '../page.ts'
+import { statusText } from './poll.ts'
+
+export async function papersHtml(
+  request: PageRequest,
+  election: DeskElection,
+  corrections: readonly Correction[] = [],
+): Promise<Content> {
+  if (election.papers === undefined) return false
+  const { texts } = request
+  const t = texts.correction
+  const leading = election.slowest!.record
+  const rowOf = async (record: ElectionRecord): Promise<Content> => {
+    const correction = corrections.find(({ original }) => original.draft.uuid === record.draft.uuid)
+    const status = statusText(texts, record)
+    const own = status === statusText(texts, leading) ? isCopy(record) && t.isDone : status
+    const note = correction ? t.isBegun : own
+    const name = userText(record.draft.name)
+    return [
+      block({ class: 'batch' }, [
+        html`<span>${note ? withDetailBelow(name, note) : name}</span>`,
+        correctButton(request, election, correction?.copy?.situation.slowest?.record ?? record),
+      ]),
+      isVoid(record) &&
+        !correction && [
+          !isVoid(leading) && (await courseHtml(request, record)),
+          await copyOffer(request, election, record),
+        ],
+    ]
+  }
+  return [
+    heading(texts.papers.title),
+    list(await Promise.all(recordsOf(election).map(rowOf)), 'rows', { id: 'papers' }),
+  ]
+}

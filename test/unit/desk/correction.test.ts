@@ -1,0 +1,220 @@
+/** A correction as one task of two desks. The clerks press only what their task lists offer. */
+import { strict as assert } from 'node:assert'
+import { cp, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { withReachableOpening } from '../../../apps/desk/model/changes/correction.ts'
+import { correctionReason } from '../../../apps/desk/model/changes/reason.ts'
+import { faultOfReason } from '../../../apps/office/plans/changes/requests.ts'
+import { type ElectionRecord, elections, isCopy, madeChanges, statusOf } from '../../../core/ledger/index.ts'
+import { type PapersScene, WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
+import {
+  atADesk,
+  type Browser,
+  type DeskScene,
+  PASSPHRASE as passphrase,
+  type Reply,
+} from '../../support/desk/desk.ts'
+import { DRAFT, dayIn, formFields } from '../../support/desk/desk-drafts.ts'
+import { visibleHtml } from '../../support/desk/page-rules.ts'
+import { bringList, SECOND } from '../../support/desk/registrar.ts'
+import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
+import { extend } from '../../support/ledger/ledger-builders.ts'
+
+const TERMS = {
+  opensAt: `${dayIn(3)}T08:00:00Z`,
+  closesAt: `${dayIn(5)}T08:00:00Z`,
+  timeZone: 'UTC',
+  spares: 3,
+  paper: false,
+  leastBallots: 2,
+}
+
+const words = ({ text }: Reply): string =>
+  visibleHtml(text)
+    .replace(/<\/?bdi>/g, '')
+    .replace(/(<[^>]+>|\s)+/g, ' ')
+const nextIn = ({ text }: Reply): string => /href="([^"]+)">Next:/.exec(text)![1]!.replaceAll('&amp;', '&')
+const copiesOn = ({ chain }: DeskScene): readonly ElectionRecord[] => elections(chain.state).filter(isCopy)
+
+/** A clerk who comes back to the desk, and looks at the vote's tasks. */
+interface Sitting extends Browser {
+  readonly tasks: Reply
+  next(): Promise<Reply>
+}
+
+async function sit(desk: DeskScene, id: string): Promise<Sitting> {
+  const browser = await desk.restart()
+  const tasks = await browser.open(`election?election=${id}`)
+  const next = () => browser.open(nextIn(tasks))
+  return { ...browser, tasks, next }
+}
+
+/** Presses the first button that opens the editor. */
+function edit({ tasks, send }: Sitting): Promise<Reply> {
+  return send('copy', formFields(/<form[^>]*action="copy".*?<\/form>/s.exec(tasks.text)![0]))
+}
+
+async function mend(clerk: Sitting, more = {}): Promise<Reply> {
+  return clerk.send('draft', {
+    ...formFields((await edit(clerk)).text),
+    'answer-1-1': 'Aye',
+    ...more,
+    does: 'check',
+  })
+}
+
+async function passRoll(from: Browser, to: Browser, election: string): Promise<Reply> {
+  const { bytes: file } = await from.send('codes', { election, does: 'handover', passphrase })
+  return to.post('compare', { election, file, passphrase })
+}
+
+/** Calls `use` when both desks have signed the rolls. Only the first has the administrator's key. */
+function withTwoDesks(use: (first: PapersScene, second: DeskScene) => Promise<void>): Promise<void> {
+  const prepare = async (first: PapersScene, second: DeskScene): Promise<void> => {
+    await cp(join(first.folder, 'desk.json'), join(second.folder, 'desk.json'))
+    await rm(join(second.folder, 'keys/administrator'), { recursive: true })
+    await bringList(first.browser, first.id, WARD_LIST)
+    await first.browser.send('codes', { election: first.id, passphrase })
+    const sam = await second.restart()
+    await bringList(sam, first.id, WARD_LIST)
+    await sam.sign(await passRoll(first.browser, sam, first.id))
+    await use(first, second)
+  }
+  return withPapers((first) => atADesk((second) => prepare(first, second), SECOND), TERMS)
+}
+
+async function signNext(desk: DeskScene, id: string): Promise<Reply> {
+  const clerk = await sit(desk, id)
+  return clerk.sign(await clerk.next())
+}
+
+async function cancelForCorrection(first: PapersScene, second: DeskScene): Promise<void> {
+  const pat = await sit(first, first.id)
+  await pat.sign(await mend(pat))
+  await signNext(second, first.id)
+}
+
+describe('a correction', () => {
+  it('is one task at both desks, shows only the edit, and leaves one vote', () =>
+    withTwoDesks(async (first, second) => {
+      const { id, chain } = first
+      const difference = /original: 1 Question 1 Yes Aye /
+      let pat = await sit(first, id)
+      const review = await assertStaleSignsNothing(
+        { browser: pat, chain },
+        await mend(pat, { 'answer-1-1': 'Ay' }),
+        () => mend(pat),
+      )
+      assert.match(words(review), difference)
+      assert.match(words(await pat.sign(review)), /Correction: Mayor Step 2 of 4.*Waiting for registrar 2/)
+
+      let sam = await sit(second, id)
+      assert.doesNotMatch(words(sam.tasks), /not yet in force/)
+      const cancellation = await sam.next()
+      assert.match(words(cancellation), /Correction: Yes → Aye/)
+      const waiting = words(await sam.sign(cancellation))
+      assert.match(waiting, /Step 3 of 4.*Waiting for administrator 1/)
+      assert.doesNotMatch(waiting, /nothing to do|Tell the voters/)
+
+      pat = await sit(first, id)
+      const published = await pat.sign(await pat.next())
+      const copy = copiesOn(first)[0]!.draft.uuid
+      assert.equal(published.page, `codes?election=${copy}`)
+      assert.match(words(await pat.open(`election?election=${copy}`)), /Step 4 of 4.*Get the file to send/)
+
+      sam = await sit(second, id)
+      assert.equal((await sam.next()).page, `compare?election=${copy}`)
+      const roll = await passRoll(pat, sam, copy)
+      assert.match(words(roll), difference)
+      await sam.sign(roll)
+      assert.equal(first.records()[0]!.course?.successor, copy)
+
+      for (const desk of [second, first]) {
+        pat = await sit(desk, first.records()[0]!.draft.uuid)
+        assert.equal(pat.tasks.page, `election?election=${id}`)
+        assert.doesNotMatch(words(pat.tasks), /Step \d|Tell the voters|letters: Mayor|Cancelled/)
+        assert.deepEqual([...new Set((await pat.open('elections')).text.match(/(?<=\?election=)\w+/g))], [id])
+      }
+      const election = 'N'.repeat(14)
+      await pat.send('new', { election, from: id })
+      assert.match((await pat.open(`draft?election=${election}&step=ballot`)).text, /value="Aye"/)
+    }))
+
+  it('lets a lost code be one task, and brings it to a copy that has missed it', () =>
+    withTwoDesks(async (first, second) => {
+      const { id: election } = first
+      const replace = async (name: string): Promise<void> => {
+        const pat = await sit(first, election)
+        const found = await pat.send('spares', { election, does: 'find', name })
+        const form = {
+          election,
+          voter: /name="voter" value="(\w+)"/.exec(found.text)![1]!,
+          cause: 'lost',
+          passphrase,
+        }
+        await pat.send('spares', form)
+        assert.equal(words((await sit(second, election)).tasks).match(/not yet in force/g)?.length, 1)
+        await (await sit(second, election)).send('spares', form)
+      }
+      await replace('Cy')
+      assert.equal((await sit(first, election)).tasks.text.match(/This is done/g)?.length, 1)
+      await cancelForCorrection(first, second)
+      await signNext(first, election)
+      await replace('Ben')
+      const sam = await sit(second, election)
+      await sam.sign(await passRoll(await first.restart(), sam, copiesOn(first)[0]!.draft.uuid))
+      const tasks = await sam.open(`election?election=${election}`)
+      assert.match(words(tasks), /Next: Revoke a code on the corrected/)
+      await sam.sign(await sam.open(nextIn(tasks)))
+      await signNext(first, election)
+      assert.equal(madeChanges(copiesOn(first)[0]!).length, 1)
+      assert.doesNotMatch(words((await sit(first, election)).tasks), /Revoke a code/)
+    }))
+
+  it('returns with its edit if the copy lapses, outlives a lost folder, and can be given up', () =>
+    withTwoDesks(async (first, second) => {
+      const { id, chain } = first
+      await cancelForCorrection(first, second)
+      await signNext(first, id)
+      extend(chain, [], copiesOn(first)[0]!.draft.opensAt)
+      assert.equal(formFields((await edit(await sit(first, id))).text)['answer-1-1'], 'Aye')
+      await rm(join(first.folder, 'elections'), { recursive: true })
+      const pat = await sit(first, id)
+      assert.match(words(pat.tasks), /Step 3 of 4.*Finish the correction/)
+      const left = await pat.send('election', { election: id, cancelled: first.records()[0]!.draft.uuid })
+      assert.doesNotMatch(words(left), /Step 3/)
+      assert.match(words(left), /Tell the voters/)
+    }))
+
+  it('drafts all papers anew with one signature while they have no roll, so that voters get one letter', () =>
+    withPapers(async (scene) => {
+      await bringList(scene.browser, scene.id, WARD_LIST)
+      const pat = await sit(scene, scene.id)
+      const review = await mend(pat, { lists: 'papers' })
+      assert.match(words(review), /original: 1 Mayor: Question 1 Yes Aye /)
+      await pat.sign(review)
+      assert.deepEqual(
+        elections(scene.chain.state).map((one) => `${statusOf(one)} ${one.rolls.length}`),
+        [...Array(3).fill('cancelled 0'), ...Array(3).fill('draft 1')],
+      )
+      assert.doesNotMatch(words(await pat.open('elections')), /Correction/)
+    }, TERMS))
+
+  it('proposes a new opening only if the old one is out of reach', () => {
+    const draft = { ...DRAFT, timeZone: 'UTC', opensAt: '2027-05-02 08:00', closesAt: '2027-05-02 18:00' }
+    const at = (time: string, shown?: string): string =>
+      withReachableOpening(draft, Date.parse(`2027-05-02T${time}Z`), shown).opensAt.slice(11)
+    assert.deepEqual(
+      ['07:58', '07:59', '17:40', '17:59'].map((time) => at(time)),
+      ['08:00', '08:29', '17:50', '08:00'],
+    )
+    assert.equal(at('09:01', '2027-05-02 09:30'), '09:30')
+  })
+
+  it('has a reason that the ledger takes, however long the texts are', () => {
+    const long = '𠮷'.repeat(200)
+    const reason = correctionReason('Исправление', Array(9).fill([`${long}a\n${long}`, `${long}b${long}`]))
+    assert.equal(faultOfReason(reason), undefined)
+    assert.match(reason, /a .* → .*b/)
+  })
+})

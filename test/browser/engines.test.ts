@@ -14,7 +14,7 @@ import { program, skipWithout } from '../support/programs/needs.ts'
 import { requireChromium } from './chromium.ts'
 import { type Engine, firefox, olderChromium, webKit } from './engines.ts'
 import { anHourAgo, openAtPresent } from './past.ts'
-import { aTownWithLiar, type PagesTown } from './town.ts'
+import { aTownWithLiar, aTownWithTls, type PagesTown } from './town.ts'
 import type { Visitor } from './web-driver.ts'
 
 const ENGINES: Readonly<Record<string, Engine>> = {
@@ -65,6 +65,23 @@ describe('the web pages in Firefox, in WebKit, and in a Chromium as old as Safar
         )
         assert.deepEqual(failures, [])
         assert.ok(town.liar.lies() > 0, 'the pages asked the node that lies, too')
+      } finally {
+        await town.close()
+      }
+    }))
+
+  it('let people vote over HTTP/2 in Firefox and WebKit', () =>
+    anHourAgo(async (directory, skipTo) => {
+      const town = await aTownWithTls(join(directory, 'town'))
+      try {
+        const { uuid, credentials } = await openAtPresent(town, skipTo, 2)
+        for (const [index, engine] of [firefox, webKit].entries())
+          await engine(async (visitor) => {
+            await vote(visitor, letterLink(town.pages[0]!, uuid, credentials[index]!))
+            const requests = "performance.getEntries().filter(({ name }) => name.includes('/psephos/'))"
+            const protocols = `${requests}.flatMap((one) => one.nextHopProtocol || []).join()`
+            assert.match(await visitor.evaluate(protocols), /^h2(?:,h2)*$/)
+          })
       } finally {
         await town.close()
       }

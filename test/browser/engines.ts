@@ -21,6 +21,9 @@ import { COMMANDS, createVisitor, DriverError, type Role, type Send, type Visito
 /** Opens a browser for as long as `use` takes. */
 export type Engine = <T>(use: (visitor: Visitor) => Promise<T>) => Promise<T>
 
+/** No browser knows the issuer of the tests' certificate. */
+const CAPABILITIES = { acceptInsecureCerts: true }
+
 /** Without names of hosts, Firefox reaches nothing but the servers of a test. */
 const FIREFOX_SETTINGS = {
   'marionette.port': 0,
@@ -86,6 +89,7 @@ export const olderChromium: Engine = async (use) => {
       type: (label, text) => shown(find('textbox', label).fill(text)),
       read: (form) => until(String(form), async () => form.exec(await page.innerText('body')) ?? undefined),
       address: async () => page.url(),
+      evaluate: async (expression) => String(await page.evaluate(expression)),
       picture: async (width, height) => {
         await page.setViewportSize({ width, height })
         return page.screenshot()
@@ -179,7 +183,7 @@ async function overHttp(address: string): Promise<Send> {
     throw new DriverError(error, message)
   }
   const open = (): Promise<unknown> =>
-    ask('POST', address, { capabilities: {} }).catch((error: unknown) => {
+    ask('POST', address, { capabilities: { alwaysMatch: CAPABILITIES } }).catch((error: unknown) => {
       if (error instanceof DriverError) throw error
       return undefined
     })
@@ -229,6 +233,6 @@ async function overSocket(port: number): Promise<Send> {
     socket.write(`${Buffer.byteLength(message)}:${message}`)
     return Promise.race([answer, ended])
   }
-  await ask('NewSession', {})
+  await ask('NewSession', CAPABILITIES)
   return (command, parameters = {}) => ask(command, parameters)
 }

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { reservePorts } from '../e2e/ports.ts'
 import { HERE, MAIN } from '../e2e/processes.ts'
 import { aStartedTown, type Offices, someOffices, type Town } from '../e2e/town.ts'
+import { SERVER_CERTIFICATE, SERVER_KEY } from '../support/programs/pebble.ts'
 import { aLiar, type Liar } from './liar.ts'
 
 /** A running town, and the web address of each node's pages. */
@@ -55,6 +56,15 @@ export async function startWithPages(
     )),
     pages,
   }
+}
+
+/** Starts one node, which serves the pages with the tests' certificate. */
+export async function aTownWithTls(directory: string, program: string = HERE): Promise<PagesTown> {
+  const offices = await someOffices(directory, 1)
+  const listen = `127.0.0.1:${await reservePorts(1)}`
+  const settings = { listen, address: `https://${listen}/`, certificate: SERVER_CERTIFICATE, key: SERVER_KEY }
+  appendFileSync(join(offices.homes[0]!, 'node.yaml'), `\npages: ${JSON.stringify(settings)}\n`)
+  return { ...(await aStartedTown(offices, [program])), pages: [settings.address] }
 }
 
 /** Starts four nodes here. The pages reach the second through a liar, which lies if a path matches `about`. */

@@ -61,6 +61,8 @@ export interface Visitor {
   read(text: RegExp): Promise<RegExpExecArray>
   /** Returns the address that the browser shows. */
   address(): Promise<string>
+  /** Returns the value of an expression in the page, as text. */
+  evaluate(expression: string): Promise<string>
   /** Returns a picture (PNG) of a window of this width and height. Browsers have a smallest width. */
   picture(width: number, height: number): Promise<Uint8Array>
 }
@@ -126,6 +128,7 @@ export function createVisitor(send: Send): Visitor {
       withElement('textbox', label, (id) => send('ElementSendKeys', { id, text: typed })),
     read: (form) => until(String(form), async () => form.exec(await text()) ?? undefined),
     address: () => run('location.href'),
+    evaluate: run,
     picture: async (width, height) => {
       await send('SetWindowRect', { width, height })
       return Buffer.from(String(await send('TakeScreenshot')), 'base64')

@@ -1,0 +1,47 @@
+/** Which connection a full port gives up for a new one. */
+import { strict as assert } from 'node:assert'
+import type { Socket } from 'node:net'
+import { PassThrough } from 'node:stream'
+import { ConnectionTable } from '../../../node/web/connections/table.ts'
+import { CONNECTION_LIMITS } from '../../../node/web/limits.ts'
+import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
+
+/** Returns a function that connects to a port with this many connections, and makes a request if it has a URL. */
+function aPort(maxConnections: number): (host: string, url?: string) => { readonly destroyed: boolean } {
+  const table = new ConnectionTable(
+    { ...CONNECTION_LIMITS, maxConnections, crowdedIdleMs: MAX_WAIT_MS },
+    (call) => {
+      call.hasBallot = call.url === '/cast'
+    },
+  )
+  return (remoteAddress, url) => {
+    const socket = Object.assign(new PassThrough(), { remoteAddress })
+    const connection = table.accept(socket as unknown as Socket, 1)
+    const wire = { method: 'POST', headers: {}, body: socket, output: socket, respond() {}, reset() {} }
+    if (url !== undefined) table.serve(connection!, { ...wire, url })
+    return socket
+  }
+}
+
+describe('a full port', () => {
+  it('takes an idle connection from the largest host, then a waiting one, but none with a ballot', () => {
+    const connect = aPort(4)
+    const held = ['/cast', '/cast', '/watch', undefined].map((url) => connect('127.0.0.1', url))
+    const closedAfter = (host: string): string =>
+      [...held, connect(host)].map(({ destroyed }) => Number(destroyed)).join('')
+    assert.deepEqual(['127.0.0.1', '192.0.2.1', '192.0.2.2', '192.0.2.3'].map(closedAfter), [
+      '00001',
+      '00010',
+      '00110',
+      '00111',
+    ])
+  })
+
+  it('gives a host on another machine only half of its connections', () => {
+    const connect = aPort(4)
+    assert.deepEqual(
+      [1, 1, 1, 2].map((host) => connect(`192.0.2.${host}`).destroyed),
+      [false, false, true, false],
+    )
+  })
+})

@@ -167,7 +167,12 @@ export const MAX_API_BYTES: number = 32 * 1024 * 1024
 /** How much the web server's thread lowers its priority, so that consensus gets the processor first. */
 export const THREAD_NICENESS = 5
 /** Maximum size of the thread's young generation. Each collection copies all held requests, so it is large. */
-export const THREAD_YOUNG_MIB = 96
+export const THREAD_YOUNG_MIB = 48
+/**
+ * Maximum size of the thread's old generation, far above its needs. With a larger one, V8 lets the heap grow to
+ * four times its live objects, and closed connections keep their memory until they are collected.
+ */
+export const THREAD_OLD_MIB = 1024
 /**
  * How long to wait before restarting the web server's thread after it has died. The wait doubles after each
  * failed restart, up to `RESTART_MAX_MS`.

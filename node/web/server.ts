@@ -7,7 +7,7 @@ import type { Registry } from 'prom-client'
 import type { Answerer } from '../../network/index.ts'
 import type { startThread } from '../thread.ts'
 import type { ClosedPort } from './closed-port.ts'
-import { RESTART_MAX_MS, RESTART_MS, THREAD_YOUNG_MIB } from './limits.ts'
+import { RESTART_MAX_MS, RESTART_MS, THREAD_OLD_MIB, THREAD_YOUNG_MIB } from './limits.ts'
 import { parseHttpListen } from './listen.ts'
 import type { Figures, Level, OfValidators, ThreadOptions, ToNode, ToThread } from './messages.ts'
 import { Outbox } from './outbox.ts'
@@ -130,7 +130,7 @@ async function serve(
   const settings = { ...options.settings, listen }
   const data: ThreadOptions = { directory, networkId, genesis, checkpoint, pages, socketShare, settings }
   const worker = startThread('web-worker', import.meta.url, data, {
-    resourceLimits: { maxYoungGenerationSizeMb: THREAD_YOUNG_MIB },
+    resourceLimits: { maxYoungGenerationSizeMb: THREAD_YOUNG_MIB, maxOldGenerationSizeMb: THREAD_OLD_MIB },
   })
   const outbox = new Outbox<ToThread>((messages, buffers) => worker.postMessage(messages, buffers))
   const questions = answerThread(outbox, answer, (protocol, error) =>

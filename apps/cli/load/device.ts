@@ -13,10 +13,26 @@ export interface DeviceOptions {
   readonly localAddress?: string | undefined
   /** The certificates that the device trusts. Default: those of Node.js. */
   readonly secureContext?: SecureContext | undefined
+  /** Replaces the TLS of Node.js, for a benchmark that shares its machine with the nodes. */
+  readonly startTls?: ((link: TlsLink) => TlsClient) | undefined
   /** Whether replies have the content of files. By default, it is read and dropped. */
   readonly keepsFiles?: boolean | undefined
   /** Called if the connection to a node fails or ends while the device waits for a reply. */
   readonly onFailure?: ((node: URL) => void) | undefined
+}
+
+/** TLS on one connection. It takes plain bytes to send, and the socket's bytes. */
+export interface TlsClient {
+  send(bytes: Buffer): void
+  receive(bytes: Buffer): void
+}
+
+/** The socket below a {@link TlsClient}, and the session above it. */
+export interface TlsLink {
+  write(bytes: Buffer): void
+  /** Called after the handshake, with the protocol that ALPN has chosen. */
+  onSecure(protocol: string): void
+  onData(bytes: Buffer): void
 }
 
 /** All sockets read into this buffer, which costs less than a stream's events. */
@@ -77,33 +93,20 @@ export class Device {
   }
 
   #connect(node: URL, first: DeviceRequest): void {
-    const { localAddress, secureContext } = this.#options
-    const hasTls = node.protocol === 'https:'
-    const host = node.hostname.replace(/^\[|\]$/g, '')
-    const onRead = (length: number): boolean => {
-      this.bytes += length
-      connection.session?.receive(READ_BUFFER.subarray(0, length))
-      return true
+    const onData = (bytes: Buffer): void => {
+      this.bytes += bytes.length
+      connection.session?.receive(bytes)
     }
-    const place = {
-      host,
-      port: Number(node.port || (hasTls ? 443 : 80)),
-      ...(localAddress && { localAddress }),
-      onread: { buffer: READ_BUFFER, callback: onRead },
-    }
-    const name = /[a-z]$/i.test(host) && { servername: host }
-    const socket = hasTls
-      ? connectTls({ ...place, ...name, secureContext, ALPNProtocols: ['h2', 'http/1.1'] })
-      : connect(place)
-    const connection: Connection = { node, socket, isForFiles: first.body === undefined }
-    const begin = (): void => {
-      const Session = (socket as TLSSocket).alpnProtocol === 'h2' ? Http2Session : Http1Session
+    const onSecure = (protocol: string): void => {
+      const Session = protocol === 'h2' ? Http2Session : Http1Session
       connection.session = new Session(node.host, (bytes) => {
         this.bytes += bytes.length
-        socket.write(bytes)
+        send(bytes)
       })
       connection.session.send(first)
     }
+    const { socket, send } = openSocket(node, this.#options, { onData, onSecure })
+    const connection: Connection = { node, socket, isForFiles: first.body === undefined }
     socket.setNoDelay(true)
     socket.on('error', () => undefined)
     socket.on('close', () => {
@@ -113,7 +116,36 @@ export class Device {
     })
     this.connections++
     this.#open.add(connection)
-    if (hasTls) socket.once('secureConnect', begin)
-    else begin()
+    if (node.protocol === 'http:') onSecure('http/1.1')
   }
+}
+
+function openSocket(
+  node: URL,
+  { localAddress, secureContext, startTls }: DeviceOptions,
+  events: Omit<TlsLink, 'write'>,
+): { readonly socket: Socket; send(bytes: Buffer): void } {
+  const hasTls = node.protocol === 'https:'
+  const host = node.hostname.replace(/^\[|\]$/g, '')
+  const onRead = (length: number): boolean => {
+    if (tls === undefined) events.onData(READ_BUFFER.subarray(0, length))
+    else tls.receive(READ_BUFFER.subarray(0, length))
+    return true
+  }
+  const place = {
+    host,
+    port: Number(node.port || (hasTls ? 443 : 80)),
+    ...(localAddress && { localAddress }),
+    onread: { buffer: READ_BUFFER, callback: onRead },
+  }
+  const name = /[a-z]$/i.test(host) && { servername: host }
+  const socket: Socket =
+    hasTls && startTls === undefined
+      ? connectTls({ ...place, ...name, secureContext, ALPNProtocols: ['h2', 'http/1.1'] }, () =>
+          events.onSecure((socket as TLSSocket).alpnProtocol || 'http/1.1'),
+        )
+      : connect(place)
+  const write = (bytes: Buffer): void => void socket.write(bytes)
+  const tls = hasTls ? startTls?.({ ...events, write }) : undefined
+  return { socket, send: tls === undefined ? write : (bytes) => tls.send(bytes) }
 }

@@ -86,7 +86,7 @@ describe("a voter's whole visit", () => {
     const [asked, real] = await inChromium('en')
     assert.equal(pathsOf(asked).length, 7, pathsOf(asked).join(' '))
     assert.ok(real.bytes <= BYTES_MAX, `${real.bytes} bytes`)
-    const device = new NotingDevice({ secureContext: deviceOf(0).secureContext })
+    const device = new NotingDevice({ startTls: deviceOf(0).startTls })
     const site = { networkId: stage.networkId, nodes: [stage.node] }
     const [end, imitated] = await counted(() =>
       wholeVisit(device, site, ballotIn(asked), { files: filesIn(asked), readingMs: 0 }).finally(() =>

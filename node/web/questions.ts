@@ -180,6 +180,7 @@ export class Questions {
       const { answer, cancel } = this.#asker.askWhole(protocol, host, body)
       call.onClose(cancel)
       call.hasBallot = LINES[protocol] === 'ballots'
+      call.endsVisit = protocol === 'cast'
       return bodyOf(protocol, await answer)
     } finally {
       call.hasBallot = false

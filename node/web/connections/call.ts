@@ -35,6 +35,8 @@ export class HttpCall {
   readonly connection: CallConnection
   /** A handler sets this while the node works on a ballot. The connection then never makes room for others. */
   hasBallot = false
+  /** A handler sets this if a client usually asks nothing after this answer. */
+  endsVisit = false
   readonly #wire: CallWire
   readonly #listeners = new Set<() => void>()
   #isClosed = false

@@ -2,9 +2,9 @@
  * Keeps all connections of a port, and limits their sum. A connection lasts while its voter reads, because a
  * handshake costs more than all of a voter's requests. But it needs memory, so the table makes room:
  *
- * 1. A crowded port closes idle connections, the longest idle first. Those that last asked for a file go
- *    before the others: browsers have one connection for files and one for requests without cookies, and a
- *    loaded page needs only the second.
+ * 1. A crowded port closes idle connections, the longest idle first. Those that last carried a file or a
+ *    receipt go before the others: browsers have one connection for files and one for requests without cookies.
+ *    A loaded page needs only the second, and only until the voter has cast.
  * 2. A full port takes a connection from the host that has most.
  * 3. If too many requests run in parallel, the host that has most of them loses its busiest connection.
  *
@@ -31,8 +31,9 @@ export class ConnectionTable {
   readonly #handler: CallHandler
   readonly #all = new Set<WebConnection>()
   readonly #hosts = new Map<string, HostEntry>()
-  readonly #idleAfterGet: Since = new Map()
-  readonly #idleAfterPost: Since = new Map()
+  /** The idle connections that will hardly be used again, and those of voters who read. */
+  readonly #spent: Since = new Map()
+  readonly #reading: Since = new Map()
   /** The connections whose clients were asked to leave. */
   readonly #closing: Since = new Map()
   #parallel = 0
@@ -67,7 +68,7 @@ export class ConnectionTable {
     entry.connections.add(connection)
     this.#hosts.set(host, entry)
     this.#all.add(connection)
-    this.#idleAfterPost.set(connection, performance.now())
+    this.#reading.set(connection, performance.now())
     socket.on('close', () => this.#remove(connection))
     this.#closeIdle(performance.now())
     return connection
@@ -120,7 +121,7 @@ export class ConnectionTable {
     this.#unlist(connection)
     call.onClose(() => {
       calls.delete(call)
-      const idle = call.method === 'POST' ? this.#idleAfterPost : this.#idleAfterGet
+      const idle = call.method === 'POST' && !call.endsVisit ? this.#reading : this.#spent
       if (calls.size > 0) countParallel(-1)
       else idle.set(connection, performance.now())
     })
@@ -129,7 +130,7 @@ export class ConnectionTable {
   #closeIdle(now: number): void {
     const { maxConnections, crowdedConnections, idleMs, crowdedIdleMs } = this.#limits
     const crowded = Math.min(crowdedConnections, CROWDED_SHARE * maxConnections)
-    for (const idle of [this.#idleAfterGet, this.#idleAfterPost])
+    for (const idle of [this.#spent, this.#reading])
       for (const [connection, since] of idle) {
         const isCrowded = this.#all.size - this.#closing.size > crowded
         if (now - since < (isCrowded ? crowdedIdleMs : idleMs)) break
@@ -172,8 +173,8 @@ export class ConnectionTable {
   }
 
   #unlist(connection: WebConnection): void {
-    this.#idleAfterGet.delete(connection)
-    this.#idleAfterPost.delete(connection)
+    this.#spent.delete(connection)
+    this.#reading.delete(connection)
     this.#closing.delete(connection)
   }
 }

@@ -45,7 +45,8 @@ describe('HTTP/2 at the port of the pages', () => {
     const handler = (call: HttpCall): void => {
       calls.push(call)
       call.hasBallot = call.url === '/cast'
-      if (call.url === '/') call.send(200, {})
+      call.endsVisit = call.url === '/receipt'
+      if (call.url === '/' || call.endsVisit) call.send(200, {})
       if (call.url === '/file') call.send(200, {}, FILE)
       if (call.url === '/long') void call.stream({}, Readable.from([FILE, FILE]))
       if (call.url === '/echo') void buffer(call.body).then((body) => call.send(200, {}, body))
@@ -170,12 +171,13 @@ describe('HTTP/2 at the port of the pages', () => {
     assert.deepEqual([await client.receives(FRAME.reset), client.count(FRAME.data)], [true, 0])
   })
 
-  it('says GOAWAY to idle connections when crowded: first those for files, then the longest idle', async () => {
-    await start({ crowdedConnections: 4, crowdedIdleMs: 0 })
+  it('says GOAWAY to idle connections when crowded: first those for files or after a receipt, then the longest idle', async () => {
+    await start({ crowdedConnections: 5, crowdedIdleMs: 0 })
     const casting = await aClient(1, '/cast', 'POST')
     const [older, newer] = [await aClient(1, '/', 'POST'), await aClient(1, '/', 'POST')]
     const forFiles = await aClient(1, '/')
-    for (const leaving of [forFiles, older, newer]) {
+    const done = await aClient(1, '/receipt', 'POST')
+    for (const leaving of [forFiles, done, older, newer]) {
       assert.ok(await leaving.isAlive())
       await aClient(1)
       assert.ok(await leaving.receives(FRAME.goAway))

@@ -25,6 +25,7 @@ import {
   storedHeight,
   systemFiles,
 } from '../storage/index.ts'
+import { startCacheFile } from './chain/start-cache-file.ts'
 import { CheckpointKeeper } from './checkpoint-keeper.ts'
 import { type Clock, systemClock } from './clock.ts'
 import type { Diagnostics } from './diagnostics.ts'
@@ -311,7 +312,10 @@ async function openPorts(
       clock,
       random: systemRandom,
       decryptions,
-      ...(!isPractice && { scratch: fileScratch(paths.scratch) }),
+      ...(!isPractice && {
+        scratch: fileScratch(paths.scratch),
+        startCache: startCacheFile(paths.startCache, systemFiles),
+      }),
     }
     const guards = { journal, lastSigned, ...(own && { guards: own }) }
     const ports = { ...system, ...guards, database, transport, logger, verifier, machine }

@@ -9,14 +9,14 @@ import { present, toHex } from '../core/base/index.ts'
 import {
   type Awaited,
   convictionOf,
-  type ElectionRecord,
   type ElectionStatus,
+  electionBriefs,
   electionCeremony,
-  elections,
   governance,
   type LifetimeUsage,
   lastChance,
   lifetimeUsage,
+  liveElections,
   type Measure,
   type Phase,
   type State,
@@ -217,8 +217,7 @@ export function diagnose(sources: Sources): Diagnostics {
     sources
   const state = chain.state()
   const consensus = agreement.current()?.report
-  const records = elections(state)
-  const waitingElections = waitingElectionsOf(state, records)
+  const waitingElections = waitingElectionsOf(state)
   const vitals = vitalsOf(sources)
   const slow = heights.slow()
   const situations = situationsOf({
@@ -265,7 +264,7 @@ export function diagnose(sources: Sources): Diagnostics {
     awaitsConsent: recovery.awaitsConsent,
     nearLimits: lifetimeUsage(state).filter(({ used, max }) => used >= NEAR_LIMIT_SHARE * max),
     pool: { transactions: pool.size, bytes: pool.bytes, verifying: pool.verifying },
-    ...electionsReport(records),
+    ...electionsReport(state),
     waitingElections,
     waiting: situations.find(({ isWaiting }) => isWaiting)?.text ?? electionsWait(waitingElections),
   })
@@ -304,13 +303,15 @@ function motionsReport(state: State, { genesis, self }: Sources): readonly Waiti
 }
 
 function electionsReport(
-  records: readonly ElectionRecord[],
+  state: State,
 ): Required<Pick<Diagnostics, 'elections' | 'statuses' | 'closedElections'>> {
   const [phases, statuses] = [{ ...NO_ELECTIONS }, { ...NO_STATUSES }]
   const closedElections: ClosedElection[] = []
-  for (const record of records) {
-    phases[record.phase]++
-    statuses[statusOf(record)]++
+  for (const { phase, status } of electionBriefs(state)) {
+    phases[phase]++
+    statuses[status]++
+  }
+  for (const record of liveElections(state)) {
     const [awaits, until] = [record.ending?.awaits, record.course?.heldUntil]
     if (awaits !== undefined && until !== undefined && closedElections.length < MAX_WAITING_ELECTIONS)
       closedElections.push({ uuid: record.draft.uuid, name: record.draft.name, awaits, until })
@@ -334,13 +335,10 @@ export function reportForPeers(report: Diagnostics): Diagnostics {
  * Lists the elections that wait for their trustees. Closed elections come before drafts, because voters are
  * waiting for their results.
  */
-export function waitingElectionsOf(
-  state: State,
-  records: readonly ElectionRecord[] = elections(state),
-): readonly WaitingElection[] {
+export function waitingElectionsOf(state: State): readonly WaitingElection[] {
   const found: WaitingElection[] = []
   for (const status of ['decrypting', 'sorting', 'draft'] as const)
-    for (const record of records) {
+    for (const record of liveElections(state)) {
       if (statusOf(record) !== status) continue
       if (found.length >= MAX_WAITING_ELECTIONS) return found
       const { uuid, name } = record.draft

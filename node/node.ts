@@ -17,6 +17,7 @@ import { openStoredChain } from './chain/migration.ts'
 import { UpgradeWatch } from './chain/protocol-upgrade.ts'
 import { Recheck } from './chain/recheck.ts'
 import { Reviewer } from './chain/reviewer.ts'
+import type { StartCacheFile } from './chain/start-cache-file.ts'
 import type { Clock } from './clock.ts'
 import { type Diagnostics, diagnose } from './diagnostics.ts'
 import { NodeError } from './error.ts'
@@ -95,6 +96,8 @@ export interface NodePorts {
   readonly sealer?: Sealer
   /** Holds the shuffle or decryption that the node verifies. By default, it is in memory. */
   readonly scratch?: Scratch
+  /** Without it, each start decodes and hashes the records of all elections. */
+  readonly startCache?: StartCacheFile
   readonly verifier: BallotVerifier
   /** Measures this machine's free disk space and event loop delay. Without it, these values are unknown. */
   readonly machine?: Machine
@@ -217,7 +220,7 @@ async function createParts(options: NodeOptions, ports: NodePorts, onFailure: (e
   }
   const chain = await Chain.open(
     { genesis, networkId, ...(release && { release }) },
-    { store, verifier, ballots, clock, pin, onDamage },
+    { store, verifier, ballots, clock, pin, onDamage, startCache: ports.startCache },
   )
   const validatorSets = new ValidatorSets(keys.validator && createSigner(keys.validator), chain)
   const network = { networkId, validatorSets, pin }

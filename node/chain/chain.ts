@@ -57,6 +57,7 @@ import { fork, offCheckpoint } from './divergence.ts'
 import { MAX_EXECUTED_BLOCKS, MAX_VERIFIED_IDS } from './limits.ts'
 import { ListLoader, type ListLoaderDependencies } from './list-loader.ts'
 import { demandKnownVersion } from './protocol-upgrade.ts'
+import type { StartCacheFile } from './start-cache-file.ts'
 
 /** A block and the result of executing it on top of its parent. */
 export interface ExecutedBlock extends WholeBlock {
@@ -112,6 +113,7 @@ export interface Pin {
 
 export interface ChainDependencies extends ListLoaderDependencies {
   readonly pin?: Pin | undefined
+  readonly startCache?: StartCacheFile | undefined
   readonly store: ChainStore
   readonly verifier: BallotVerifier
   readonly ballots: BallotArchive
@@ -161,9 +163,16 @@ export class Chain {
     options: { readonly genesis: Genesis; readonly networkId: Uint8Array; readonly release?: Release },
     dependencies: ChainDependencies,
   ): Promise<Chain> {
-    const { store } = dependencies
+    const { store, startCache } = dependencies
     const { genesis, networkId, release } = options
-    const state = await loadLiveState(genesis, networkId, (range) => store.stateEntries(range), release)
+    const cache = await startCache?.load()
+    const state = await loadLiveState(
+      genesis,
+      networkId,
+      (range) => store.stateEntries(range),
+      release,
+      cache,
+    )
     if (!state.ok) throw new NodeError('storage-damaged', `the stored state: ${state.error.detail}`)
     const height = store.height()
     if (state.value.head.height !== height) {
@@ -179,6 +188,7 @@ export class Chain {
       throw new NodeError('storage-damaged', `the stored state does not have the root of block ${height}`)
     }
     demandKnownVersion(state.value)
+    await startCache?.update(state.value)
     const head = { header: block.value.header, certificate: stored.certificate }
     return new Chain(state.value, head, dependencies)
   }
@@ -341,6 +351,7 @@ export class Chain {
     this.#isStopped = true
     this.#lists.stop()
     await this.#commits.take(async () => {})
+    await this.#dependencies.startCache?.update(this.#state)
   }
 
   async #commit(blocks: readonly FinalBlock[]): Promise<boolean> {

@@ -52,3 +52,5 @@ export const LIST_WAIT_MS = 8000
  * of live elections need the others.
  */
 export const MAX_LIST_WAITERS = 48
+/** Minimum number of ended elections that the start cache must lack to be written. Fewer hardly delay a start. */
+export const MIN_UNCACHED_ELECTIONS = 32

@@ -84,6 +84,7 @@ export type DataPaths = Readonly<
     | 'copyWait'
     | 'consent'
     | 'scratch'
+    | 'startCache'
     | 'keyLock',
     string
   >
@@ -102,6 +103,7 @@ export function dataPaths(directory: string): DataPaths {
     copyWait: join(data, 'copy-wait'),
     consent: join(data, 'consent'),
     scratch: join(data, 'scratch'),
+    startCache: join(data, 'start-cache'),
     keyLock: join(data, 'key-lock'),
   }
 }

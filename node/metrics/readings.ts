@@ -4,7 +4,7 @@
  * small. No label names an election, a voter, a peer or a client (T38), and no metric concerns the answers
  * that voters choose (T36).
  */
-import type { ElectionRecord } from '../../core/ledger/index.ts'
+import type { ElectionBrief } from '../../core/ledger/index.ts'
 import type { Diagnostics } from '../diagnostics.ts'
 import { SITUATION_CODES } from '../health/situations.ts'
 import { type HomeFacts, TASK_CODES, tasksOf, URGENCIES } from '../health/tasks.ts'
@@ -17,7 +17,7 @@ export interface Moment {
   readonly home?: HomeFacts | undefined
   readonly vitals: Vitals
   readonly queues: readonly QueueFill[]
-  readonly records: readonly ElectionRecord[]
+  readonly elections: readonly ElectionBrief[]
   readonly signedHeight: number | undefined
 }
 
@@ -216,10 +216,10 @@ const READINGS: Readonly<Record<string, Reading>> = {
   ),
   elections_ballots: one(
     'Ballots on the boards of all elections, replaced ones included. Bad: no growth while people vote.',
-    ({ records }) => sum(records.map(({ ballots }) => ballots)),
+    ({ elections }) => sum(elections.map(({ ballots }) => ballots)),
   ),
-  elections_voted: one('Voters with a ballot that counts, in all elections.', ({ records }) =>
-    sum(records.map(({ voted }) => voted)),
+  elections_voted: one('Voters with a ballot that counts, in all elections.', ({ elections }) =>
+    sum(elections.map(({ voted }) => voted)),
   ),
 }
 

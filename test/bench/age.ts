@@ -1,17 +1,18 @@
 /**
  * Compares a network in its tenth year (`aged-network.ts`) with a new one. `--scale` is its age in percent.
  *
- * - Start: the processor time until one daemon is ready, and its memory then; the medians of three starts.
- * - Pages: the bytes that a node sends until Chromium shows "Start" at the plain address, and until a new desk
+ * - Start: the processor time until one daemon is ready, and its memory then; the medians of three starts. The
+ *   start before them has no start cache yet, as after a restore. The daemon serves no pages here.
+ * - Pages: the bytes that two nodes send until Chromium shows "Start" at the plain address, and until a new desk
  *   shows its list of elections.
  * - Receipts: how soon a ballot a second is final on four daemons, while one client checks a receipt of each
  *   of the 100 largest old elections in turn.
- * - Backup: the processor time of a second backup, beside copying and hashing the database's files. The network
- *   has run between the two backups.
+ * - Backup: the processor time of a second backup, beside copying, syncing and hashing the database's files.
+ *   The network has run between the two backups.
  */
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
-import { appendFile, copyFile, mkdir, readdir, readFile } from 'node:fs/promises'
+import { appendFile, copyFile, mkdir, open, readdir, readFile } from 'node:fs/promises'
 import { type AddressInfo, connect, createServer } from 'node:net'
 import { join } from 'node:path'
 import { pipeline } from 'node:stream'
@@ -27,6 +28,8 @@ import { median, type Options, progress, type Report } from './report.ts'
 
 const HALF_YEARS = 20
 const STARTS = 3
+/** A client compares the lists of two nodes. */
+const PAGE_NODES = 2
 const RECEIPTS = 100
 const PAGE_TIMEOUT_MS = 180_000
 
@@ -59,16 +62,19 @@ export function runWithoutBackups(report: Report, options: Options): Promise<voi
 
 async function measure(network: AgedNetwork, seconds: number): Promise<Figures> {
   progress(`measuring the network with ${network.old.length} ended elections`)
-  const [port = 0] = await freePorts(1)
-  await appendFile(join(network.nodes[0]!.home, 'node.yaml'), `\npages: {"listen": "127.0.0.1:${port}"}\n`)
   const start = await measureStart(network)
+  const relays = await Promise.all((await freePorts(PAGE_NODES)).map(startRelay))
+  for (const [i, { port }] of relays.entries()) {
+    const pages = { listen: `127.0.0.1:${port}`, hosts: relays.toSpliced(i, 1).map(({ address }) => address) }
+    await appendFile(join(network.nodes[i]!.home, 'node.yaml'), `\npages: ${JSON.stringify(pages)}\n`)
+  }
   return withDaemons(network, async (daemons) => {
     // The first ballot waits until the daemons have found each other.
     await cast(daemons, { ballots: network.spare.slice(0, 1), rate: 1, warmUp: 0, seconds: 1 })
     return {
       ...start,
-      'voter-bytes': [await kilobytesFrom(port, openPage), 'kB'],
-      ...(await measureDesk(network, port)),
+      'voter-bytes': [await kilobytesOf(relays, () => openPage(relays[0]!.address)), 'kB'],
+      ...(await measureDesk(network, relays)),
       ...(await measureReceipts(network, daemons, seconds)),
     }
   })
@@ -76,29 +82,44 @@ async function measure(network: AgedNetwork, seconds: number): Promise<Figures> 
 
 async function measureStart({ nodes }: AgedNetwork): Promise<Figures> {
   const starts: Record<'cpuMs' | 'own' | 'peak', number>[] = []
-  while (starts.length < STARTS)
+  while (starts.length <= STARTS)
     await withProcesses(nodes.slice(0, 1), async ([pid = 0]) =>
       starts.push({ cpuMs: await cpuMsOf(pid), ...(await residentMemory(pid)) }),
     )
+  const first = starts.shift()!
   return {
+    'start-without-cache': [first.cpuMs, 'ms of processor'],
+    'memory-without-cache': [first.own, 'MB'],
     start: [median(starts.map(({ cpuMs }) => cpuMs)), 'ms of processor'],
     memory: [median(starts.map(({ own }) => own)), 'MB'],
     'peak-with-mapped-files': [median(starts.map(({ peak }) => peak)), 'MB'],
   }
 }
 
-/** Gives `use` an address that leads to this port, and counts what the port sends meanwhile. */
-async function kilobytesFrom(port: number, use: (address: string) => Promise<void>): Promise<number> {
+/** An address that leads to a node's port, and counts the bytes that the node sends. */
+interface Relay {
+  readonly port: number
+  readonly address: string
+  bytes(): number
+}
+
+async function startRelay(port: number): Promise<Relay> {
   let bytes = 0
-  const relay = createServer((client) => {
+  const server = createServer((client) => {
     const node = connect(port, '127.0.0.1').on('data', ({ length }) => {
       bytes += length
     })
     pipeline(client, node, client, () => undefined)
   })
-  await once(relay.listen(0, '127.0.0.1'), 'listening')
-  await use(`http://127.0.0.1:${(relay.address() as AddressInfo).port}/`).finally(() => relay.close())
-  return bytes / 1000
+  await once(server.listen(0, '127.0.0.1').unref(), 'listening')
+  return { port, address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, bytes: () => bytes }
+}
+
+async function kilobytesOf(relays: readonly Relay[], work: () => Promise<void>): Promise<number> {
+  const total = (): number => relays.reduce((sum, { bytes }) => sum + bytes(), 0)
+  const before = total()
+  await work()
+  return (total() - before) / 1000
 }
 
 async function openPage(address: string): Promise<void> {
@@ -113,11 +134,11 @@ async function openPage(address: string): Promise<void> {
   }
 }
 
-async function measureDesk({ directory, trust }: AgedNetwork, port: number): Promise<Figures> {
+async function measureDesk({ directory, trust }: AgedNetwork, relays: readonly Relay[]): Promise<Figures> {
   let [cpuMs, pageBytes] = [0, 0]
-  const kilobytes = await kilobytesFrom(port, async (address) =>
+  const kilobytes = await kilobytesOf(relays, async () =>
     atTheDesk(
-      await makeFolder(directory, trust, address),
+      await makeFolder(directory, trust, ...relays.map(({ address }) => address)),
       (_, used) => {
         cpuMs += used.cpuMs ?? 0
       },
@@ -185,6 +206,8 @@ async function copyAndHashMs({ directory, nodes }: AgedNetwork): Promise<number>
   const before = process.cpuUsage()
   for (const name of await readdir(from)) {
     await copyFile(join(from, name), join(to, name))
+    const copy = await open(join(to, name))
+    await copy.sync().finally(() => copy.close())
     createHash('sha256')
       .update(await readFile(join(to, name)))
       .digest()

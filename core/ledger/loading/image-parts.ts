@@ -6,7 +6,10 @@
 import { fromUtf8, type Refusal, type Result, toHex } from '../../base/index.ts'
 import { MAX_COMPANION_BYTES } from '../../election/rules/index.ts'
 import { STRIKERS_BYTES, WAITING_STRIKE_BYTES } from '../paper/paper.ts'
+import { decodeCeremony } from '../record/ceremony-ssz.ts'
+import { decodeRecord } from '../record/record.ts'
 import { BOARD_ENTRY_BYTES, type Head, headCodec } from '../state/image.ts'
+import type { Ceremony, ElectionRecord } from '../types.ts'
 
 /** The error for a stored state that is invalid. It is thrown and caught only inside the ledger. */
 export class Damage extends Error {
@@ -21,10 +24,24 @@ export function sound<T>(what: string, decoded: Result<T, Refusal>): T {
   return decoded.ok ? decoded.value : damaged(`${what}: ${decoded.error.detail}`)
 }
 
-export interface ElectionParts {
-  record?: Uint8Array
-  companion?: string
-  ceremony?: Uint8Array
+/** The stored entries of an election besides its lists. */
+export interface EntryParts {
+  record?: Uint8Array | undefined
+  companion?: string | undefined
+  ceremony?: Uint8Array | undefined
+}
+
+export function storedRecord({ record, companion }: EntryParts): ElectionRecord {
+  const stored = sound('record', decodeRecord(record ?? damaged('no record')))
+  // The companion is not checked again, because the state root covers it.
+  return companion === undefined ? stored : { ...stored, companion }
+}
+
+export function storedCeremony({ ceremony }: EntryParts): Ceremony {
+  return sound('the ceremony', decodeCeremony(ceremony ?? damaged('no ceremony')))
+}
+
+export interface ElectionParts extends EntryParts {
   /** The chunks of rolls, by the registrar's key in hexadecimal, then by the chunk's index. */
   readonly chunks: Map<string, Map<number, Uint8Array>>
   readonly board: BoardParts

@@ -9,8 +9,7 @@ import { convictionOf } from '../governance/evidence.ts'
 import { genesisState, RELEASE } from '../kinds/release.ts'
 import { MAX_VALIDATORS } from '../limits.ts'
 import type { Release } from '../protocol-version.ts'
-import { ceremonyRoot, decodeCeremony } from '../record/ceremony-ssz.ts'
-import { decodeRecord } from '../record/record.ts'
+import { ceremonyRoot } from '../record/ceremony-ssz.ts'
 import { decodeAmendments } from '../state/amendments.ts'
 import type { ElectionEntry, ElectionState } from '../state/election-state.ts'
 import { isEvictable, withLists } from '../state/eviction.ts'
@@ -19,10 +18,19 @@ import { decodeGovernance } from '../state/governance-ssz.ts'
 import { headRange, type KeyRange, listRanges, rangesBesideLists } from '../state/image.ts'
 import { findEntry, type State, stateRoot, withConvicted, withElection, withKeysAt } from '../state/state.ts'
 import { elementsOf } from '../trees/vector.ts'
-import type { Ceremony, ElectionRecord, Genesis } from '../types.ts'
-import { Damage, damaged, type ElectionParts, ImageParts, sound } from './image-parts.ts'
+import type { Genesis } from '../types.ts'
+import {
+  Damage,
+  damaged,
+  type ElectionParts,
+  ImageParts,
+  sound,
+  storedCeremony,
+  storedRecord,
+} from './image-parts.ts'
 import { rebuildLists } from './load-lists.ts'
 import { runAtOnce, runInSlices } from './slices.ts'
+import { cachedEntry, type StartCacheItem } from './start-cache.ts'
 
 type Loaded<T = State> = Result<T, Refusal<'state-damaged'>>
 
@@ -39,7 +47,7 @@ export function loadState(
   const parts = new ImageParts()
   try {
     for (const [key, value] of entries) parts.take(key, value)
-    return ok(load(genesisState(genesis, networkId, release), parts, loadElection))
+    return ok(load(genesisState(genesis, networkId, release), parts, addWhole))
   } catch (error) {
     return refusalOf(error)
   }
@@ -58,7 +66,7 @@ export async function loadStateFrom(
   const parts = new ImageParts()
   try {
     for await (const [key, value] of entries) parts.take(key, value)
-    return ok(load(genesisState(genesis, networkId, release), parts, loadElection))
+    return ok(load(genesisState(genesis, networkId, release), parts, addWhole))
   } catch (error) {
     return refusalOf(error)
   }
@@ -76,19 +84,22 @@ export async function loadLiveState(
   networkId: Uint8Array,
   read: ReadImage,
   release: Release = RELEASE,
+  cache: readonly StartCacheItem[] = [],
 ): Promise<Loaded> {
   try {
     const { head } = await partsIn([headRange()], read)
     const parts = await partsIn(rangesBesideLists(head?.elections ?? 0), read)
-    let state = load(genesisState(genesis, networkId, release), parts, loadEntry)
-    for (const { record } of elementsOf(state.inside.elections)) {
-      if (isEvictable(state, record)) continue
-      const lists = await loadLists(state, record.draft.uuid, read)
+    let state = load(genesisState(genesis, networkId, release), parts, addingWithoutLists(cache))
+    for (const entry of elementsOf(state.inside.elections)) {
+      if (isEvictable(state, entry)) continue
+      const lists = await loadLists(state, entry.record.draft.uuid, read)
       if (!lists.ok) return lists
       state = withLists(state, lists.value)
     }
     return ok(state)
   } catch (error) {
+    // A fault of the cache must not be taken for one of the database.
+    if (error instanceof Damage && cache.length > 0) return loadLiveState(genesis, networkId, read, release)
     return refusalOf(error)
   }
 }
@@ -132,7 +143,7 @@ function refusalOf(error: unknown): Loaded<never> {
 function load(
   before: State,
   { head, elections, convicted, governance, amendments }: ImageParts,
-  loadOne: typeof loadEntry,
+  add: AddElection,
 ): State {
   let state = before
   if (head === undefined) {
@@ -143,7 +154,7 @@ function load(
   for (let index = 0; index < head.elections; index++) {
     const parts = elections.get(index) ?? damaged(`election ${index} is missing`)
     try {
-      state = withElection(state, loadOne(index, parts))
+      state = add(state, index, parts)
     } catch (error) {
       throw namingElection(index, error)
     }
@@ -183,21 +194,27 @@ function loadConvictions(state: State, convicted: ReadonlyMap<number, Uint8Array
   return next
 }
 
+/** Loads record and ceremony without verifying their content again, because the state root covers them. */
 function loadEntry(index: number, parts: ElectionParts): ElectionEntry {
-  const stored = sound('record', decodeRecord(parts.record ?? damaged('no record')))
-  // The companion is not checked again, because the state root covers it.
-  const record = parts.companion === undefined ? stored : { ...stored, companion: parts.companion }
-  return { index, record, ceremony: loadCeremony(record, parts), rolls: [] }
+  const [record, ceremony] = [storedRecord(parts), storedCeremony(parts)]
+  if (!equalBytes(ceremonyRoot(ceremony), record.ceremonyRoot)) damaged('the ceremony has another root')
+  return { index, record, ceremony, rolls: [] }
 }
 
-function loadElection(index: number, parts: ElectionParts): ElectionState {
-  return runAtOnce(rebuildLists(loadEntry(index, parts), parts))
+/** Adds the next election to a state. */
+type AddElection = (state: State, index: number, parts: ElectionParts) => State
+
+function addWhole(state: State, index: number, parts: ElectionParts): State {
+  return withElection(state, runAtOnce(rebuildLists(loadEntry(index, parts), parts)))
 }
 
-/** Loads the ceremony without verifying its content again, because the state root covers it. */
-function loadCeremony(record: ElectionRecord, parts: ElectionParts): Ceremony {
-  const ceremony = sound('the ceremony', decodeCeremony(parts.ceremony ?? damaged('no ceremony')))
-  return equalBytes(ceremonyRoot(ceremony), record.ceremonyRoot)
-    ? ceremony
-    : damaged('the ceremony has another root')
+function addingWithoutLists(cache: readonly StartCacheItem[]): AddElection {
+  const items = new Map(cache.map((item) => [item.index, item]))
+  return (state, index, parts) => {
+    const item = items.get(index)
+    const entry = item && cachedEntry(item, parts)
+    return item && entry
+      ? withElection(state, entry, item.root)
+      : withElection(state, loadEntry(index, parts))
+  }
 }

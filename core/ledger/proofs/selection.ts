@@ -10,6 +10,8 @@ import { electorateUuid } from '../record/poll.ts'
 import { pollIdIn } from '../record/poll-id.ts'
 import { memberUuids, seriesIdIn } from '../record/series.ts'
 import { statusOf } from '../record/status.ts'
+import { briefOf } from '../state/brief.ts'
+import type { ElectionEntry } from '../state/election-state.ts'
 import { findEntry, type State } from '../state/state.ts'
 import { elementAt } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
@@ -39,7 +41,7 @@ export function recentIndexes(state: State, newest: number): readonly number[] {
   const tail = length <= SHORT_LIST_MAX ? length : Math.min(newest, NEWEST_MAX)
   const indexes = [...live]
   for (let index = Math.max(0, length - RECENT_SCANNED_MAX); index < length; index++)
-    if (index >= length - tail || isRecent(elementAt(elections, index).record, state.head.time))
+    if (index >= length - tail || isRecent(elementAt(elections, index), state.head.time))
       indexes.push(index)
   const groups = new Set<string>()
   return withRelated(state, indexes, (record) => {
@@ -51,10 +53,10 @@ export function recentIndexes(state: State, newest: number): readonly number[] {
   })
 }
 
-function isRecent(record: ElectionRecord, now: number): boolean {
-  const { ending, course, draft } = record
-  if (ending !== undefined && statusOf(record) === 'tallied' && !exchangeIn(draft.questions)) return true
-  return (ending?.declaration?.time ?? course?.cancelledAt ?? closingOf(record)) >= now - RECENT_MS
+function isRecent(election: ElectionEntry, now: number): boolean {
+  const { status, isExchange, endsAt } = briefOf(election)
+  if (status === 'tallied' && !isExchange && election.record.ending !== undefined) return true
+  return endsAt >= now - RECENT_MS
 }
 
 /** Returns the uuids of an election's original, copy and exchanges, or of an exchange's election. */

@@ -35,7 +35,10 @@ const placesInMemory = rememberedByDraft(({ draft, companion }) => {
 export type UsedPlaces = ReadonlyMap<string, number>
 
 /** Adds the size of a new election to its administrator's total. */
-export function withPlacesOf(used: UsedPlaces, record: ElectionRecord): UsedPlaces {
-  const key = toHex(record.administrator)
-  return new Map(used).set(key, (used.get(key) ?? 0) + placesOf(record))
+export function withPlacesOf(
+  used: UsedPlaces,
+  { administrator, places }: { readonly administrator: Uint8Array; readonly places: number },
+): UsedPlaces {
+  const key = toHex(administrator)
+  return new Map(used).set(key, (used.get(key) ?? 0) + places)
 }

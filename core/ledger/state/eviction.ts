@@ -14,14 +14,15 @@ import { mixedQuestions } from '../record/needs.ts'
 import { hasEnded, hasResult } from '../record/status.ts'
 import { changedIndexes, elementAt, elementsOf, withElement } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
+import { briefOf } from './brief.ts'
 import { type ElectionEntry, type ElectionState, hasLists } from './election-state.ts'
 import { electionRecord, findEntry, type State } from './state.ts'
 
 /** Whether no later block can read or change an election's lists. */
-export function isEvictable(state: State, record: ElectionRecord): boolean {
-  if (!hasEnded(record) || record.rolls.length > 0) return false
-  const exchange = hasResult(record) ? exchangeIn(record.draft.questions) : undefined
-  return exchange === undefined || hasEnded(electionRecord(state, exchange.election))
+export function isEvictable(state: State, entry: ElectionEntry): boolean {
+  const brief = briefOf(entry)
+  if (!brief.isExchange || !hasResult(brief)) return hasEnded(brief)
+  return hasEnded(electionRecord(state, exchangeIn(entry.record.draft.questions)!.election))
 }
 
 /** Whether this election exists, and the state lacks its lists. */
@@ -31,7 +32,7 @@ export function isEvicted(state: State, uuid: string): boolean {
 }
 
 export function evictedUuids({ inside }: State): readonly string[] {
-  return [...elementsOf(inside.elections)].flatMap((one) => (hasLists(one) ? [] : one.record.draft.uuid))
+  return [...elementsOf(inside.elections)].flatMap((one) => (hasLists(one) ? [] : briefOf(one).uuid))
 }
 
 /** Evicts the elections that have ended between two states. Returns the later state, and their lists. */
@@ -47,7 +48,7 @@ export function evictEnded(
     if (!hasEnded(record)) continue
     for (const uuid of [record.draft.uuid, ...exchangeUuidsWhile(record.draft.uuid, exists)]) {
       const one = findEntry(state, uuid)!
-      if (!hasLists(one) || !isEvictable(state, one.record)) continue
+      if (!hasLists(one) || !isEvictable(state, one)) continue
       evicted.push(one)
       state = withEntry(state, { index: one.index, record: one.record, ceremony: one.ceremony, rolls: [] })
     }

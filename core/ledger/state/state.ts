@@ -43,6 +43,7 @@ import { hashPair, isUnder } from '../trees/merkle.ts'
 import { elementAt, elementsOf, emptyVector, type Vector, withElement } from '../trees/vector.ts'
 import type { Ceremony, ElectionRecord, Genesis } from '../types.ts'
 import { type Amendment, amendmentsRoot, genesisAt } from './amendments.ts'
+import { briefOf, type ElectionBrief } from './brief.ts'
 import {
   asLoaded,
   boardPosition,
@@ -266,18 +267,22 @@ export function finderIn(state: State): Find {
 /**
  * Stores the new version of an election, or appends a new election. Pass the election through `sealed` first.
  */
-export function withElection(state: State, election: ElectionEntry | ElectionState): State {
+export function withElection(
+  state: State,
+  election: ElectionEntry | ElectionState,
+  root: Uint8Array = recordRoot(election.record),
+): State {
   const { elections, places, records, live, usedPlaces } = state.inside
-  const { index, record } = election
+  const { index } = election
   const isNew = index === elections.length
-  const root = recordRoot(record)
-  const isLive = !hasEnded(record)
+  const brief = isNew ? briefOf(election) : undefined
+  const isLive = !hasEnded(brief ?? election.record)
   const wasLive = live.includes(index)
   const inside = changed(state.inside, {
     elections: withElement(elections, index, election),
-    places: isNew ? withId(places, uuidKey(record.draft.uuid), index) : places,
+    places: brief ? withId(places, uuidKey(brief.uuid), index) : places,
     records: isNew ? appended(records, root) : withValue(records, index, root),
-    usedPlaces: isNew ? withPlacesOf(usedPlaces, record) : usedPlaces,
+    usedPlaces: brief ? withPlacesOf(usedPlaces, brief) : usedPlaces,
     live:
       isLive === wasLive
         ? live
@@ -296,6 +301,10 @@ export function withConvicted(state: State, conviction: Conviction): State {
 
 export function elections(state: State): readonly ElectionRecord[] {
   return [...elementsOf(state.inside.elections)].map((election) => election.record)
+}
+
+export function electionBriefs({ inside }: State): readonly ElectionBrief[] {
+  return Array.from(elementsOf(inside.elections), briefOf)
 }
 
 export function electionRecord(state: State, uuid: string): ElectionRecord | undefined {

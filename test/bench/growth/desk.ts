@@ -86,12 +86,12 @@ function taking(chain: TestChain): NonNullable<Lies['submit']> {
 export async function makeFolder(
   directory: string,
   { genesis }: Pick<TestChain, 'genesis'>,
-  peer: string,
+  ...peers: readonly string[]
 ): Promise<string> {
   const folder = join(directory, 'desk')
   const keys = join(folder, 'keys', 'registrar')
   await mkdir(keys, { recursive: true })
-  await writeFile(join(folder, 'desk.json'), JSON.stringify({ version: 1, peers: [peer] }))
+  await writeFile(join(folder, 'desk.json'), JSON.stringify({ version: 1, peers }))
   await writeFile(join(folder, 'genesis.json'), genesisFile(genesis))
   const owner = { office: 'registrar', name: 'registrar 1' } as const
   const protection = { passphrase: PASSPHRASE, scryptN: MIN_SCRYPT_N }

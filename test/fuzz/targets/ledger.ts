@@ -318,7 +318,24 @@ export function stateDecoders(): readonly Target[] {
       { name: 'image of a state', covers: 'core/ledger/loading/load.ts loadState', samples: images },
       (bytes) => ledger.loadState(chain.genesis, chain.networkId, unpackedEntries(bytes)),
     ),
+    ofBytes(
+      {
+        name: 'start cache',
+        covers: 'core/ledger/loading/start-cache.ts decodeStartCache',
+        form: 'bytes',
+        samples: [aStartCache()],
+      },
+      ledger.decodeStartCache,
+      ledger.encodeStartCache,
+    ),
   ]
+}
+
+function aStartCache(): Uint8Array {
+  const { genesis, networkId, state } = recordings().tallied.chain
+  return ledger.encodeStartCache(
+    ledger.startCacheOf(ledger.evictEnded(ledger.genesisState(genesis, networkId), state).state),
+  )
 }
 
 /** Proofs that answer a client's questions, of what is there and of what is not. */

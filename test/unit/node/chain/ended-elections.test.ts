@@ -61,7 +61,11 @@ async function restarted(on: NodeChain, flipped?: Uint8Array) {
   const store = new Proxy(on.store, {
     get: (real, name: keyof ChainStore) => (name === 'stateEntries' ? stateEntries : real[name].bind(real)),
   })
-  const chain = await Chain.open(on, { ...on, store, onDamage: (damage) => damages.push(damage) })
+  const startCache = {
+    load: async () => ledger.startCacheOf(on.chain.state()),
+    update: async () => undefined,
+  }
+  const chain = await Chain.open(on, { ...on, store, startCache, onDamage: (damage) => damages.push(damage) })
   const pool = new Pool({}, { ...on, chain, meter: NO_METER })
   /** Stalls the disk until the returned function is called. */
   const stall = (): (() => void) => {
@@ -78,7 +82,7 @@ function requester(on: NodeChain): (protocol: network.Protocol, body: Uint8Array
   const handlers = new Map<string, network.RequestHandler>()
   answerRequests({
     ...on,
-    transport: { handle: handlers.set.bind(handlers) },
+    agreement: { slackMs: () => 0 }, transport: { handle: handlers.set.bind(handlers) },
   } as unknown as ResponderDependencies)
   return async (protocol, body) => {
     const chunks: Uint8Array[] = []

@@ -80,6 +80,7 @@ describe("the operator's tasks", () => {
       ['', {}],
       ['decryption now', waiting('few-voters')],
       ['damage now', failed(true)],
+      ['damage now', { home: { damage: { at: NOW, uuid: 'TheBridgeVote27', name: 'The bridge' } } }],
       ['backup soon', failed(false)],
       ['backup soon', { home: { backup: undefined } }],
       ['', { home: { backup: undefined, changedAt: undefined } }],

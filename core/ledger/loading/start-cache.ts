@@ -1,0 +1,110 @@
+/**
+ * Defines the *start cache*, which spares a starting node from decoding and hashing the records of ended
+ * elections. That takes a millisecond for each. For every evicted election, the cache has the record's root and
+ * brief, and the SHA-256 of the stored record, ceremony and companion from which they were computed.
+ *
+ * An item is used only for exactly those bytes, and the roots must still give the certified state root. So a
+ * missing, old or damaged cache only costs time.
+ */
+import { concat, equalBytes, refuse, utf8 } from '../../base/index.ts'
+import * as ssz from '../../base/ssz/index.ts'
+import { sha256 } from '../../crypto/index.ts'
+import { MAX_ELECTIONS, MAX_UUID_LENGTH } from '../limits.ts'
+import { encodeCeremony } from '../record/ceremony-ssz.ts'
+import { encodeRecord } from '../record/record.ts'
+import { briefOf, type ElectionBrief, lazyEntry } from '../state/brief.ts'
+import { type ElectionEntry, hasLists } from '../state/election-state.ts'
+import type { State } from '../state/state.ts'
+import { valueAt } from '../trees/list-tree.ts'
+import { ROOT_BYTES, ZERO_ROOT } from '../trees/merkle.ts'
+import { elementsOf } from '../trees/vector.ts'
+import { type EntryParts, storedCeremony, storedRecord } from './image-parts.ts'
+
+export interface StartCacheItem extends ElectionBrief {
+  readonly index: number
+  readonly root: Uint8Array
+  readonly digest: Uint8Array
+}
+
+/** Maximum size of the cache. An item has less than 256 bytes. */
+export const MAX_START_CACHE_BYTES: number = 256 * MAX_ELECTIONS
+/** Part of the checksum. Change it with the form or the meaning of an item. */
+const FORMAT = 'psephos/start-cache/1'
+
+const ITEMS: ssz.Codec<readonly StartCacheItem[]> = ssz.codecOf(
+  ssz.listOf(
+    ssz.container<StartCacheItem>({
+      index: ssz.UINT32,
+      root: ssz.BYTES32,
+      digest: ssz.BYTES32,
+      uuid: ssz.textUpTo(MAX_UUID_LENGTH),
+      administrator: ssz.BYTES32,
+      phase: ssz.oneOf<ElectionBrief['phase']>('last phase', ['tallied', 'abandoned']),
+      status: ssz.oneOf<ElectionBrief['status']>('last status', [
+        'tallied',
+        'declared',
+        'cancelled',
+        'abandoned',
+        'failed',
+      ]),
+      ballots: ssz.UINT32,
+      voted: ssz.UINT32,
+      endsAt: ssz.UINT64,
+      isExchange: ssz.BOOLEAN,
+      places: ssz.UINT32,
+    }),
+    MAX_ELECTIONS,
+  ),
+  MAX_START_CACHE_BYTES,
+)
+
+export const encodeStartCache: ssz.Encode<readonly StartCacheItem[]> = (items) => {
+  const bytes = ITEMS.encode(items)
+  return concat(checksumOf(bytes), bytes)
+}
+
+export const decodeStartCache: ssz.Decode<readonly StartCacheItem[]> = (file) => {
+  const bytes = file.subarray(ROOT_BYTES)
+  return equalBytes(file.subarray(0, ROOT_BYTES), checksumOf(bytes))
+    ? ITEMS.decode(bytes)
+    : refuse('malformed', 'the checksum differs')
+}
+
+function checksumOf(bytes: Uint8Array): Uint8Array {
+  return sha256(concat(utf8(FORMAT), bytes))
+}
+
+const items = new WeakMap<ElectionEntry, StartCacheItem>()
+
+/** Returns the item of each evicted election. An unchanged election always has the same object. */
+export function startCacheOf({ inside: { elections, records } }: State): readonly StartCacheItem[] {
+  const newItem = (entry: ElectionEntry): StartCacheItem => {
+    const { index, ceremony } = entry
+    const { companion, ...stored } = entry.record
+    const digest = digestOf({ record: encodeRecord(stored), ceremony: encodeCeremony(ceremony), companion })
+    const item = { ...briefOf(entry), index, root: valueAt(records, index), digest }
+    items.set(entry, item)
+    return item
+  }
+  return [...elementsOf(elections)].flatMap((one) => (hasLists(one) ? [] : (items.get(one) ?? newItem(one))))
+}
+
+/** Returns the election, not yet decoded, if the item was made from these stored entries. */
+export function cachedEntry(
+  item: StartCacheItem,
+  { record, ceremony, companion }: EntryParts,
+): ElectionEntry | undefined {
+  const parts = { record, ceremony, companion }
+  if (!equalBytes(digestOf(parts), item.digest)) return undefined
+  const entry = lazyEntry(item.index, item, {
+    record: () => storedRecord(parts),
+    ceremony: () => storedCeremony(parts),
+  })
+  items.set(entry, item)
+  return entry
+}
+
+function digestOf({ record, ceremony, companion }: EntryParts): Uint8Array {
+  const parts = [record, ceremony, companion === undefined ? undefined : utf8(companion)]
+  return sha256(concat(...parts.map((part) => (part === undefined ? ZERO_ROOT : sha256(part)))))
+}

@@ -13,6 +13,7 @@ import { readdir, rm } from 'node:fs/promises'
 import { dirname, join, resolve } from 'node:path'
 import { shell, toHex } from '../../core/base/index.ts'
 import { copyLevelDatabase, StorageError, systemFiles } from '../../storage/index.ts'
+import { startCacheFile } from '../chain/start-cache-file.ts'
 import { NodeError, type NodeErrorCode } from '../error.ts'
 import { createDirectory } from '../file-system.ts'
 import { BACKUP_MANIFEST, dataPaths, exists, readAnyHome, refuseBackup } from '../home/home.ts'
@@ -126,7 +127,10 @@ async function copyHome(options: BackupOptions): Promise<Omit<Backup, 'deleted'>
         if (await exists(join(home.directory, path))) throw error
       })
     await copyChain(draft, options)
-    const since = { verified: (await loadNote(home.directory, 'backup'))?.verified }
+    const since = {
+      verified: (await loadNote(home.directory, 'backup'))?.verified,
+      cache: await startCacheFile(dataPaths(home.directory).startCache, systemFiles).load(),
+    }
     const checked = await checkHome(draft, {
       ask: passphrase?.ask,
       onHeight,

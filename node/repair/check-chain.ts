@@ -16,7 +16,7 @@ import {
   blockId,
   decodeBlock,
   decodeWholeBlock,
-  elections,
+  electionBriefs,
   type Genesis,
   genesisAt,
   genesisState,
@@ -24,6 +24,7 @@ import {
   isEvicted,
   loadLists,
   loadLiveState,
+  type StartCacheItem,
   type State,
   setEnds,
   stateRoot,
@@ -74,6 +75,7 @@ export async function checkChain(
   trust: Trust,
   onHeight?: OnHeight,
   compare?: (state: State) => Promise<ComparedHistory>,
+  cache?: readonly StartCacheItem[],
 ): Promise<CheckedChain> {
   const faults = new Set<string>()
   let count = 0
@@ -93,7 +95,7 @@ export async function checkChain(
     return stored
   })
   // A damaged state is reported after the blocks, because a damaged block may be its cause.
-  const loading = checkedState(store, trust)
+  const loading = checkedState(store, trust, cache)
   const loaded = await loading.catch(() => undefined)
   const history = loaded && compare && (await look(() => compare(loaded)))
   const from = Math.max(1, history?.unchanged?.height ?? 0)
@@ -124,10 +126,10 @@ async function checkEndedLists(
   unchanged: ComparedHistory['unchanged'],
   look: Look,
 ): Promise<void> {
-  for (const [index, { draft }] of elections(state).entries()) {
-    if (coversLists(unchanged, index) || !isEvicted(state, draft.uuid)) continue
+  for (const [index, { uuid }] of electionBriefs(state).entries()) {
+    if (coversLists(unchanged, index) || !isEvicted(state, uuid)) continue
     await look(async () => {
-      const lists = await loadLists(state, draft.uuid, (range) => store.stateEntries(range))
+      const lists = await loadLists(state, uuid, (range) => store.stateEntries(range))
       if (!lists.ok) throw damaged(`the stored state: ${lists.error.detail}`)
     })
   }
@@ -176,8 +178,18 @@ async function checkEntries(
 }
 
 /** Loads the stored state without the lists of ended elections, and checks it against the last block. */
-export async function checkedState(store: ChainStore, { genesis, networkId }: Trust): Promise<State> {
-  const state = await loadLiveState(genesis, networkId, (range) => store.stateEntries(range))
+export async function checkedState(
+  store: ChainStore,
+  { genesis, networkId }: Trust,
+  cache?: readonly StartCacheItem[],
+): Promise<State> {
+  const state = await loadLiveState(
+    genesis,
+    networkId,
+    (range) => store.stateEntries(range),
+    undefined,
+    cache,
+  )
   if (!state.ok) throw damaged(`the stored state: ${state.error.detail}`)
   const height = store.height()
   const header = height === 0 ? undefined : (await wholeBlock(store, height)).header

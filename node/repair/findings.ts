@@ -1,7 +1,7 @@
 /** Finds out whether a home's database, journal and last-signed record are sound, missing or damaged. */
 import { readdir } from 'node:fs/promises'
 import type { Trust } from '../../client/index.ts'
-import type { State } from '../../core/ledger/index.ts'
+import type { StartCacheItem, State } from '../../core/ledger/index.ts'
 import {
   type ChainStore,
   type Database,
@@ -70,13 +70,13 @@ export const NO_DATABASE: CheckedDatabase = { height: 0, faults: [], count: 0, c
 
 /**
  * Checks a database. One that cannot be opened counts as damaged. With `since`, the check skips a verified
- * history that is unchanged.
+ * history that is unchanged, and decodes no record that the start cache has.
  */
 export async function checkDatabase(
   path: string,
   trust: Trust,
   onHeight?: OnHeight,
-  since?: { readonly verified: VerifiedHistory | undefined },
+  since?: { readonly verified: VerifiedHistory | undefined; readonly cache?: readonly StartCacheItem[] },
 ): Promise<CheckedDatabase> {
   // Return early if there is no database, because opening one would create it.
   if (await isEmptyDirectory(path)) return NO_DATABASE
@@ -87,7 +87,7 @@ export async function checkDatabase(
     database = opened
     const store = await openStoredChain(database, trust.networkId)
     const compare = since && ((state: State) => compareHistory(opened, state, since.verified))
-    return { ...(await checkChain(store, trust, onHeight, compare)), store, close }
+    return { ...(await checkChain(store, trust, onHeight, compare, since?.cache)), store, close }
   } catch (error) {
     const isForeign = error instanceof StorageError && error.code === 'wrong-network'
     const what = isForeign ? 'it names another network than the genesis file' : damageOf(error)

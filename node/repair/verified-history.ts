@@ -5,8 +5,8 @@
  */
 import { createHash } from 'node:crypto'
 import {
+  electionBriefs,
   electionOfListKey,
-  elections,
   evictedUuids,
   listRanges,
   type State,
@@ -55,11 +55,11 @@ export function coversLists(history: HistoryExtent | undefined, index: number): 
 }
 
 function extentOf(state: State): HistoryExtent {
-  const [records, ended] = [elections(state), new Set(evictedUuids(state))]
-  const changing = records.flatMap(({ draft }, index) => (ended.has(draft.uuid) ? [] : index))
+  const [briefs, ended] = [electionBriefs(state), new Set(evictedUuids(state))]
+  const changing = briefs.flatMap(({ uuid }, index) => (ended.has(uuid) ? [] : index))
   return {
     height: state.head.height,
-    elections: changing[MAX_UNHASHED_ELECTIONS] ?? records.length,
+    elections: changing[MAX_UNHASHED_ELECTIONS] ?? briefs.length,
     except: changing.slice(0, MAX_UNHASHED_ELECTIONS),
   }
 }

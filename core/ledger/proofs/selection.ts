@@ -5,11 +5,9 @@
 import { exchangeIn, exchangeUuidsWhile } from '../../election/internal.ts'
 import { MAX_ELECTORATES } from '../limits.ts'
 import { companionOf } from '../record/companion.ts'
-import { closingOf } from '../record/course.ts'
 import { electorateUuid } from '../record/poll.ts'
 import { pollIdIn } from '../record/poll-id.ts'
 import { memberUuids, seriesIdIn } from '../record/series.ts'
-import { statusOf } from '../record/status.ts'
 import { briefOf } from '../state/brief.ts'
 import type { ElectionEntry } from '../state/election-state.ts'
 import { findEntry, type State } from '../state/state.ts'
@@ -41,8 +39,7 @@ export function recentIndexes(state: State, newest: number): readonly number[] {
   const tail = length <= SHORT_LIST_MAX ? length : Math.min(newest, NEWEST_MAX)
   const indexes = [...live]
   for (let index = Math.max(0, length - RECENT_SCANNED_MAX); index < length; index++)
-    if (index >= length - tail || isRecent(elementAt(elections, index), state.head.time))
-      indexes.push(index)
+    if (index >= length - tail || isRecent(elementAt(elections, index), state.head.time)) indexes.push(index)
   const groups = new Set<string>()
   return withRelated(state, indexes, (record) => {
     const { uuid } = record.draft

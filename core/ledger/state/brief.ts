@@ -6,10 +6,8 @@ import { exchangeIn } from '../../election/internal.ts'
 import { closingOf } from '../record/course.ts'
 import { type ElectionStatus, statusOf } from '../record/status.ts'
 import { placesOf } from '../record/used-places.ts'
-import { elementsOf } from '../trees/vector.ts'
 import type { ElectionRecord } from '../types.ts'
 import type { ElectionEntry } from './election-state.ts'
-import type { State } from './state.ts'
 
 export interface ElectionBrief extends Pick<ElectionRecord, 'administrator' | 'phase' | 'ballots' | 'voted'> {
   readonly uuid: string

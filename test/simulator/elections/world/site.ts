@@ -8,6 +8,7 @@ import { clientOf, type ElectionWithCeremony, type Trust } from '../../../../cli
 import { fromUtf8, quorum, unwrap } from '../../../../core/base/index.ts'
 import {
   type Decoded,
+  electionBriefs,
   electionCeremony,
   elections,
   type Genesis,
@@ -127,12 +128,11 @@ async function ask(node: RunningNode, reading: Reading, address: string): Return
     return endpointsOf(node)
       .find(({ path }) => path === address)!
       .answer({})
-  const records = elections(node.chain.state())
   readMetrics({
     report: node.diagnostics(),
     vitals: node.vitals(),
     queues: node.queues(),
-    records,
+    elections: electionBriefs(node.chain.state()),
     signedHeight: 0,
   })
   return { status: 200, body: await INSTRUMENTS.registry.metrics() }

@@ -82,7 +82,8 @@ function requester(on: NodeChain): (protocol: network.Protocol, body: Uint8Array
   const handlers = new Map<string, network.RequestHandler>()
   answerRequests({
     ...on,
-    agreement: { slackMs: () => 0 }, transport: { handle: handlers.set.bind(handlers) },
+    agreement: { slackMs: () => 0 },
+    transport: { handle: handlers.set.bind(handlers) },
   } as unknown as ResponderDependencies)
   return async (protocol, body) => {
     const chunks: Uint8Array[] = []

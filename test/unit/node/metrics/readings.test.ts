@@ -16,7 +16,7 @@ describe('what is read of a node', () => {
         report: { ...node.diagnostics(), protocol },
         vitals: node.vitals(),
         queues: [],
-        records: [],
+        elections: [],
         signedHeight: undefined,
       })
       const samples = readSamples(await instruments.registry.metrics())

@@ -145,7 +145,7 @@ async function changeVote(visitor: Visitor, link: string): Promise<void> {
 async function readResult(visitor: Visitor, address: string): Promise<void> {
   await visitor.open(`${address}results.html`)
   await visitor.press('link', 'The park')
-  await visitor.see('heading', 'Result')
+  await visitor.see('link', 'Recount here')
   await visitor.read(/Yes\s+2\s+66\.7%\s+No\s+1\s+33\.3%/)
   await visitor.press('link', 'Recount here')
   await visitor.press('button', 'Recount here')

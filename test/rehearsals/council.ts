@@ -293,7 +293,7 @@ export async function afterTheVote(scene: Scene, { uuid }: Council): Promise<str
   await bothSign(scene, 'Declare the result')
   await doTask(pat, 'Print the declaration')
   await pat.click('I have printed it')
-  await doTask(pat, 'See and announce the result')
+  await pat.sees('Open the report')
   await pat.look()
   const notice = await pat.page.getByLabel('Text for the notice board and newspapers').inputValue()
   assert.match(notice, new RegExp(`${VOSS}\\W* and \\W*${HADDAD}\\W* are elected`))

@@ -9,6 +9,7 @@ import { trustOf } from '../../apps/office/network.ts'
 import { verifyDeclaration } from '../../apps/office/output/report/declaration.ts'
 import { describeDifference } from '../../apps/office/output/report/declaration-difference.ts'
 import { wordsIn } from '../../apps/office/output/report/layout-1/words.ts'
+import { LABELS } from '../../apps/office/output/report/layout-2/labels.ts'
 import { MESSAGES } from '../../apps/office/output/report/layout-2/messages.ts'
 import type { Trust } from '../../client/index.ts'
 import { toHex } from '../../core/base/index.ts'
@@ -86,8 +87,10 @@ describe('layout 1', () => {
 
 describe('layout 2', () => {
   it('keeps every message', () => {
-    const all = JSON.stringify(MESSAGES, (_, value) => (typeof value === 'function' ? value('…') : value))
-    assert.equal(toHex(sha256(all)), 'ae3e2301ee515a2c262ba46594e52f337b6522606a23f958405b9bf5004e3324')
+    const all = JSON.stringify([MESSAGES, LABELS], (_, value) =>
+      typeof value === 'function' ? value('…') : value,
+    )
+    assert.equal(toHex(sha256(all)), '6e9cce2dd7bc280fd815934ccba7c38447d7e46319dbedd251e33ff7f71b93f5')
   })
 })
 

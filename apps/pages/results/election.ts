@@ -103,16 +103,17 @@ export function electionScreen(words: Words, view: ElectionView): NightScreen {
     const questions = result === undefined && !isRoster(record) && questionsSection(words, figures)
     return { title, body: [heading, ...about, result, actions, turnout, questions, ...history, ...end] }
   }
+  const overview = nightParts(words, [record], [{ figures }])
   const body = [
     heading,
-    ...nightParts(words, [record], [{ figures }]),
+    ...overview,
     ...about,
     fold(`figures-${uuid}`, texts.folds.figures, result, turnout),
     fold(`history-${uuid}`, texts.folds.history, ...history),
     actions,
     ...end,
   ]
-  return { title, body, hasOverview: true }
+  return { title, body, overview }
 }
 
 /**

@@ -1,7 +1,6 @@
 /** Warns observers if one institution alone keeps, or has kept, the record. */
 import { type CertifiedGenesis, custodyOf, type Drafted } from '../../../client/index.ts'
 import { element } from '../parts/element.ts'
-import type { Screen } from '../parts/frame.ts'
 import type { NightScreen } from './night.ts'
 import { fold, type Words } from './words.ts'
 
@@ -11,13 +10,13 @@ export function withLoneWarning(
   { custody: { texts, name }, texts: { folds } }: Words,
   offices: CertifiedGenesis,
   elections: readonly Drafted[] = [],
-): Screen {
+): NightScreen {
   const { lone } = offices
   if (lone === undefined) return screen
   const isOver = lone.endHeight !== undefined
   if (isOver && !elections.some((one) => custodyOf(one, offices).loneValidator)) return screen
   const text = (isOver ? texts.loneValidator : texts.loneNetwork)({ name: name(lone.name) })
-  const warning = screen.hasOverview
+  const warning = screen.overview
     ? fold('lone', folds.lone, element('p', {}, text))
     : element('p', { class: 'panel' }, text)
   return { ...screen, above: [...(screen.above ?? []), warning] }

@@ -8,8 +8,8 @@ import { drawnLater } from './verdict/place.ts'
 import type { Words } from './words.ts'
 
 export interface NightScreen extends Screen {
-  /** Whether the screen begins with the table of a vote, so that a warning above it gets only one line. */
-  readonly hasOverview?: boolean
+  /** The table of a vote, if `body` begins with one. A warning above it then gets only one line. */
+  readonly overview?: readonly Child[] | undefined
 }
 
 /** Draws the states of these elections, each state once, and the table of their `papers`. */

@@ -28,9 +28,11 @@ import {
 import type { Draw } from '../parts/frame.ts'
 import { setTranslations } from '../parts/original.ts'
 import { electionScreen } from './election.ts'
-import { listScreen } from './list.ts'
+import { latestIn, withLatest } from './latest.ts'
+import { entriesOf, listScreen } from './list.ts'
 import { withLoneWarning } from './lone.ts'
 import { letterheadIn, type Network, openNetwork } from './network.ts'
+import type { NightScreen } from './night.ts'
 import { pollScreen } from './poll.ts'
 import { recordsScreen } from './records.ts'
 import { seriesScreen } from './series.ts'
@@ -41,7 +43,7 @@ export { letterheadIn, openNetwork }
 
 /** The screen for the current URL. */
 export interface Observed {
-  readonly draw: Draw
+  readonly draw: () => NightScreen
   /** The election whose organiser heads the page. */
   readonly record?: ElectionRecord | undefined
   /** Present if the content can still change. The page must then keep refreshing it. */
@@ -66,11 +68,12 @@ const LISTED_NEWEST = 20
 
 /** Reads an election, a poll or a series. If the id is empty, reads the list with the `place` newest. */
 export async function observe(
-  { client }: Network,
+  network: Network,
   id: string,
   words: () => Words,
   place?: string,
 ): Promise<Observed> {
+  const { client } = network
   if (id === '') {
     const newest = Math.max(LISTED_NEWEST, Number(place) || 0)
     const [listed, genesis] = await Promise.all([client.currentElections(newest), client.genesis()])
@@ -79,6 +82,11 @@ export async function observe(
       return read.ok ? read.value.record.draft.questions : undefined
     })
     await learnSeries(client, listed.elections)
+    const latestId = place
+      ? undefined
+      : latestIn(entriesOf({ ...listed, exchanges, series: knownSeries }), listed.time)
+    // The list must not depend on one result. That vote's own page says why it cannot be read.
+    const latest = latestId && (await observe(network, latestId, words).catch(() => undefined))
     const more = `#/${2 * Math.max(newest, listed.elections.length)}`
     const draw: Draw = () => {
       // The translations of the election that was read last must not apply to other names.
@@ -88,7 +96,8 @@ export async function observe(
         { ...listed, exchanges, series: knownSeries },
         listed.omitted > 0 && newest <= NEWEST_MAX ? more : undefined,
       )
-      return withLoneWarning(screen, words(), genesis)
+      const headed = latest ? withLatest(screen, latestId, latest.draw(), words()) : screen
+      return withLoneWarning(headed, words(), genesis)
     }
     return { draw, live: { subjects: [''], height: listed.height } }
   }
@@ -123,7 +132,7 @@ export async function observe(
     draw: () => {
       const screen = electionScreen(words(), { read: election, genesis })
       // Without a result, the section about the key has this warning in sight.
-      return screen.hasOverview ? withLoneWarning(screen, words(), genesis, [election]) : screen
+      return screen.overview ? withLoneWarning(screen, words(), genesis, [election]) : screen
     },
     record: election.record,
     live: isOver ? undefined : liveOf(id, [election]),

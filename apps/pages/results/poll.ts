@@ -53,12 +53,13 @@ export function pollScreen(words: Words, poll: CertifiedPoll, genesis: Certified
     ...(isComplete ? [] : [texts.withoutSome({ names: format.all(missing.map((one) => one.name)) })]),
     ...(unlike ? [unlike] : []),
   ]
+  const overview = sum && nightParts(words, records, [{ figures: sum, notes: doubts }])
   const custodies = electorates.map(({ name, read }) => ({ name, custody: custodyOf(read, genesis) }))
   return {
     title: name,
-    hasOverview: sum !== undefined,
+    overview,
     body: [
-      ...(sum ? nightParts(words, records, [{ figures: sum, notes: doubts }]) : []),
+      ...(overview ?? []),
       first.description !== '' && prose(first.description),
       !otherQuestions && element('p', {}, texts.pollStory({ count: format.number(electorates.length) })),
       !sum && unlike && element('p', { class: 'panel' }, element('strong', {}, unlike)),

@@ -22,14 +22,15 @@ export function seriesScreen(words: Words, certified: CertifiedSeries): NightScr
   // One member's translations must not apply to the texts of another.
   setTranslations({})
   const votes = votesIn(certified)
+  const overview = seriesTable(words, certified, votes)
   const body = [
     element('h1', {}, foreign(series.name)),
-    ...seriesTable(words, certified, votes),
+    ...overview,
     ...(series.kind === 'meeting' ? meetingParts(words, certified) : []),
     section(words.texts.folds.figures, ...votes.map((member) => memberFold(words, member))),
     ways(words, id),
   ]
-  return { title: series.name, body, hasOverview: votes.length > 0 }
+  return { title: series.name, body, overview: votes.length > 0 ? overview : undefined }
 }
 
 /** Returns the members without a meeting's roster. */
@@ -39,11 +40,7 @@ function votesIn({ series, members }: CertifiedSeries): readonly Member[] {
 }
 
 /** Draws the table of a series. A ballot paper that is not published has a row, too. */
-export function seriesTable(
-  words: Words,
-  certified: CertifiedSeries,
-  votes: readonly Member[] = votesIn(certified),
-): readonly Child[] {
+function seriesTable(words: Words, certified: CertifiedSeries, votes: readonly Member[]): readonly Child[] {
   const { series } = certified
   const paperAt = (name: string, number: number): ObservedPaper => {
     const member = votes.find((one) => one.number === number)

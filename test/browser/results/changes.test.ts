@@ -11,6 +11,7 @@ import {
   declareAll,
   declareMayor,
 } from '../../support/client/declared.ts'
+import { aCountedTown, declareTown } from '../../support/client/town-night.ts'
 import { aLateList } from '../../support/client/uncertain-scenes.ts'
 import {
   ADA,
@@ -39,12 +40,14 @@ import { requireChromium, startChromium } from '../chromium.ts'
 import { assertEveryLanguage } from '../vote/screen.ts'
 import { aBrowser } from '../vote/stage.ts'
 import { servePages } from './chain-site.ts'
+import { unfoldAll } from './unfold.ts'
 
 const follow = (page: Page, name: string): Promise<void> => page.getByRole('link', { name }).click()
 
-/** Waits for these texts, and returns all that the page then says. */
+/** Waits for these texts, and returns all that the page says with its folds open. */
 async function sees(page: Page, ...texts: readonly string[]): Promise<string> {
-  for (const text of texts) await page.locator('main').getByText(text).first().waitFor()
+  for (const text of texts) await page.locator('main').getByText(text).first().waitFor({ state: 'attached' })
+  await unfoldAll(page)
   return page.locator('main').innerText()
 }
 
@@ -134,6 +137,27 @@ describe("the observers' page when plans change", () => {
     })
   })
 
+  it("has the outcome of four papers on a telephone's first screen, at the bare address and at a paper's", () => {
+    const chain = aChain()
+    const town = aCountedTown(chain)
+    return visiting(chain, async (page) => {
+      await page.setViewportSize({ width: 375, height: 667 })
+      const firstScreen = async (): Promise<string> => {
+        const { y, height } = (await page.locator('.call').nth(3).boundingBox())!
+        assert.ok(y + height <= 667, `the last outcome ends at ${y + height}`)
+        return (await page.locator('.call').allInnerTexts()).join().replace(/[\u2068\u2069]/g, '')
+      }
+      assert.match(await firstScreen(), /Haddad Tie.*Cole Tie.*Frost Leading.*carried\. Provisional/)
+      await assertEveryLanguage(page, 'latest')
+      declareTown(chain, town)
+      await page.goto(new URL(`#${town.uuids[1]}`, page.url()).href)
+      await page.getByRole('heading', { level: 1, name: 'Eastmere' }).waitFor()
+      assert.match(await firstScreen(), /Voss Elected,Ada Birch Elected,Eva Frost Elected/)
+      assert.equal(await page.locator('.decision:visible').count(), 0)
+      await assertEveryLanguage(page, 'night')
+    })
+  })
+
   it('shows why a count has failed', () =>
     visiting(aFailedCount().chain, async (page) => {
       await sees(page, 'Count failed')
@@ -150,21 +174,17 @@ describe("the observers' page when plans change", () => {
       await sees(page, 'Ballot papers: Mayor')
       assert.deepEqual(await page.locator('.rows a').allInnerTexts(), ['Voting day'])
       await follow(page, 'Voting day')
-      await sees(page, 'Each ballot paper')
-      assert.deepEqual(await page.locator('h2').allInnerTexts(), [
-        'Mayor',
-        'Corrected',
-        'South',
-        'Referendum',
-      ])
+      await sees(page, 'The vote at a glance')
+      const titles = await page.locator('.overview .title').allInnerTexts()
+      assert.deepEqual(titles.join().match(/\w+/g), ['Mayor', 'Corrected', 'South', 'Referendum'])
       await assertEveryLanguage(page, 'papers')
-      await follow(page, 'This is a corrected copy')
+      await follow(page, 'This vote was corrected')
       assert.doesNotMatch(
         await sees(page, 'The registrars cancelled', 'paper 2 of 4'),
         /abandoned|Voting ends/,
       )
       await follow(page, 'Go to the corrected copy')
-      await sees(page, 'Voting is open')
+      await page.getByRole('heading', { level: 1, name: 'Voting day' }).waitFor()
     })
   })
 
@@ -187,7 +207,7 @@ describe("the observers' page when plans change", () => {
     await visiting(chain, async (page) => {
       assert.doesNotMatch(await sees(page, 'Meetings'), /Abandoned|Motion 1/)
       await follow(page, 'General meeting')
-      await page.locator('.decision').waitFor()
+      await page.locator('.overview').waitFor()
       assert.doesNotMatch(await sees(page, 'The meeting is over', 'Motion 1'), /sold/)
       await follow(page, 'The list of voters')
       assert.doesNotMatch(

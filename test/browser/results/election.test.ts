@@ -16,6 +16,7 @@ import { aContext, type SkipPagesTo, skippingPages } from '../clock.ts'
 import { aroundTests } from '../suite.ts'
 import { aTownWithPages, type PagesTown } from '../town.ts'
 import { assertEveryLanguage, assertTree } from '../vote/screen.ts'
+import { unfoldAll } from './unfold.ts'
 
 /** Drafts a poll over two electorates, and returns its id. */
 async function aPoll({ directory, administratorKey, homes }: PagesTown): Promise<string> {
@@ -64,6 +65,7 @@ describe('the observers’ pages of an election', () => {
     await page.getByRole('heading', { level: 1, name: heading, exact: true }).waitFor()
     await page.locator('.waiting').first().waitFor({ state: 'detached' })
     await assertTree(page, tree)
+    await unfoldAll(page)
     await assertEveryLanguage(page, tree)
     return page.locator('main').innerText()
   }

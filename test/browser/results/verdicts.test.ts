@@ -17,6 +17,7 @@ import type { Site } from '../site.ts'
 import { assertEveryLanguage } from '../vote/screen.ts'
 import { servePages } from './chain-site.ts'
 import { serveOffline } from './offline-site.ts'
+import { unfoldAll } from './unfold.ts'
 
 const LATER = 'GnV4KBVfcnFcae'
 
@@ -63,8 +64,9 @@ describe('verdicts on the observers’ page', () => {
 
   /** Waits until the questions are drawn, and returns the page's text. */
   async function drawnText(): Promise<string> {
-    await page.locator('h3').first().waitFor()
+    await page.locator('h3').first().waitFor({ state: 'attached' })
     await page.locator('.waiting').first().waitFor({ state: 'detached' })
+    await unfoldAll(page)
     assert.deepEqual(complaints, [])
     return (await page.locator('main').innerText()).replace(/[\u2068\u2069]/g, '')
   }

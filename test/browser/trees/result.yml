@@ -1,101 +1,28 @@
 - main:
+  - group: Only one institution kept this record
   - heading "Town vote" [level=1]
+  - paragraph: Provisional result
+  - table "The vote at a glance":
+    - caption: The vote at a glance
+    - rowgroup:
+      - row "Ballot paper Outcome Votes":
+        - columnheader "Ballot paper"
+        - columnheader "Outcome"
+        - columnheader "Votes"
+    - rowgroup:
+      - row "⁨Shall it be built?⁩ Turnout 75.0% (3 of 4) ⁨Yes⁩ 3 100.0% ⁨No⁩ 0 0.0%":
+        - rowheader "⁨Shall it be built?⁩ Turnout 75.0% (3 of 4)"
+        - cell "⁨Yes⁩ 3 100.0% ⁨No⁩ 0 0.0%"
+  - paragraph: "This result is provisional: the registrars have not declared it yet."
   - paragraph:
     - strong: Voting is over. The result includes the paper totals that the registrars have signed.
-  - heading "Result" [level=2]
-  - heading "Shall it be built?" [level=3]
-  - table "Shall it be built?":
-    - caption: Shall it be built?
-    - rowgroup:
-      - row "Answer Electronic On paper Sum Share":
-        - columnheader "Answer"
-        - columnheader "Electronic"
-        - columnheader "On paper"
-        - columnheader "Sum"
-        - columnheader "Share"
-    - rowgroup:
-      - row "Yes 1 2 3 100.0%":
-        - rowheader "Yes"
-        - cell "1"
-        - cell "2"
-        - cell "3"
-        - cell "100.0%"
-      - row "No 0 0 0 0.0%":
-        - rowheader "No"
-        - cell "0"
-        - cell "0"
-        - cell "0"
-        - cell "0.0%"
-  - paragraph: Each share is a percentage of the valid ballots (3).
-  - paragraph: "This result is provisional: the registrars have not declared it yet."
+  - group: All figures, and how they were counted
+  - group: Dates, changes and safeguards
   - paragraph:
     - link "Recount here":
       - /url: "#ELECTION/recount"
     - link "See who did what, and when":
       - /url: "#ELECTION/records"
-  - heading "Turnout" [level=2]
-  - paragraph: "Turnout: 3 of 4 on the roll (75.0%)."
-  - paragraph: Of these, 2 voted on paper.
-  - table:
-    - rowgroup:
-      - row "Voters on the list 4":
-        - rowheader "Voters on the list"
-        - cell "4"
-      - row "Voters who voted 3":
-        - rowheader "Voters who voted"
-        - cell "3"
-      - row "Voters who voted electronically 1":
-        - rowheader "Voters who voted electronically"
-        - cell "1"
-      - row "Voters who voted on paper 2":
-        - rowheader "Voters who voted on paper"
-        - cell "2"
-      - row "Paper ballots 2":
-        - rowheader "Paper ballots"
-        - cell "2"
-      - row "Electronic ballots, including those that no longer count 2":
-        - rowheader "Electronic ballots, including those that no longer count"
-        - cell "2"
-  - heading "Dates" [level=2]
-  - term: Voting begins
-  - definition: TIME
-  - term: Voting ends
-  - definition: TIME
-  - heading "Decisions of the registrars" [level=2]
-  - list:
-    - listitem: "TIME Count of the paper ballots. Signed by registrar-1 and registrar-2."
-  - heading "Who holds the key" [level=2]
-  - paragraph: Ballots are encrypted. The rules allow the trustees to decrypt only the sum of all ballots.
-  - paragraph:
-    - strong: "One trustee has the whole key, and alone could read every ballot: node-1."
-  - paragraph:
-    - strong: "One institution alone has kept the record of this election, at least for a time: node-1. While alone, it could leave out ballots, appoint any registrar, or show different records to different people."
-  - paragraph: If only one person votes, or all vote alike, the result itself shows how they voted.
-  - table:
-    - rowgroup:
-      - row "Trustee Part":
-        - columnheader "Trustee"
-        - columnheader "Part"
-    - rowgroup:
-      - row "node-1 holds the whole key has decrypted":
-        - rowheader "node-1"
-        - cell "holds the whole key has decrypted":
-          - text: holds the whole key
-          - strong: has decrypted
-  - heading "Who keeps the list of voters" [level=2]
-  - paragraph: All of these registrars must sign the list.
-  - table:
-    - rowgroup:
-      - row "Registrar Signature":
-        - columnheader "Registrar"
-        - columnheader "Signature"
-    - rowgroup:
-      - row "registrar-1 has signed":
-        - rowheader "registrar-1"
-        - cell "has signed"
-      - row "registrar-2 has signed":
-        - rowheader "registrar-2"
-        - cell "has signed"
   - paragraph: "A quorum of the institutions that keep this record has signed it: block HEIGHT, TIME. Your browser has verified their signatures."
   - navigation "Other pages":
     - link "All elections":

@@ -273,7 +273,7 @@ describe('the declaration of a result', () => {
       assert.match(stderr, /Motion 3 has no page/)
       const sheets = textOf(path('all.html')).split('Declaration of the result').slice(1)
       assert.equal(sheets.length, 3)
-      assert.match(sheets[1]!, /General meeting Motion 2 .*registrars: registrar 1, Zoe /)
+      assert.match(sheets[2]!, /General meeting Motion 2 .*registrars: registrar 1, Zoe /)
       await succeeds(run('export', id, '--out', path('all')))
       await succeeds(offline(commands, path('all.html'), '--archive', path('all')))
       assert.match(await succeeds(run('verify', id)), /3 of 3 parts are verified/)

@@ -124,10 +124,6 @@ try {
   await press(clerk, t.result)
   await voter.goto(results)
   for (const page of [clerk, voter]) await page.getByRole('table').first().waitFor()
-  await voter
-    .getByRole('heading', { name: t.sample.mayor })
-    .first()
-    .evaluate((heading) => scrollBy(0, heading.getBoundingClientRect().top - 24))
   await save('voting.webp', await compose(browser, [...screens, await screenshot(voter)], TELEPHONE))
   await save('desk.webp', await compose(browser, [overview, await screenshot(clerk)], WINDOW))
 } finally {

@@ -2,9 +2,11 @@
 import assert from 'node:assert/strict'
 import { wordsIn } from '../../../../apps/office/output/report/layout-1/words.ts'
 import { figuresOf } from '../../../../apps/office/output/report/layout-2/figures.ts'
-import type { Figures } from '../../../../client/index.ts'
+import { type Figures, shownFigures } from '../../../../client/index.ts'
 import { decide, ENGLISH_VERDICTS, type OverviewRow, overviewRows } from '../../../../client/verdict/index.ts'
 import { aRunoff, SAMPLES } from '../../../support/client/sample-results.ts'
+import { aTiedRanking } from '../../../support/client/uncertain-scenes.ts'
+import { aChain, recordOf } from '../../../support/ledger/ledger-builders.ts'
 
 const rowOf = (figures: Figures, maxBars?: number): OverviewRow =>
   overviewRows({ decision: decide(figures) }, ENGLISH_VERDICTS, maxBars)[0]!
@@ -30,6 +32,14 @@ describe('the table of a vote', () => {
       assert.notEqual(provisional.tone, 'final')
       assert.match(provisional.label!, /provisional/i)
     }
+  })
+
+  it('names no winner in one ward of a ranked poll that has no rules', () => {
+    const chain = aChain()
+    const record = recordOf(chain, aTiedRanking(chain, false))
+    assert.deepEqual(rowOf(shownFigures(record)).call.lines, ['Voss'])
+    const ward = { ...record, ending: { ...record.ending!, electorates: 2 } }
+    assert.match(rowOf(shownFigures(ward)).call.lines.join(), /Only all groups together decide/)
   })
 
   it('keeps all winners and tied answers in a short chart, and names their tie', () => {

@@ -18,7 +18,9 @@ import { figuresOf } from './figures.ts'
 import { LABELS } from './labels.ts'
 import { sentencesOf } from './sentences.ts'
 
-const MORE_STYLE = `.count caption { position: static; width: auto; height: auto; clip-path: none; text-align: start }
+const MORE_STYLE = `@page { margin: 10mm 14mm }
+html { line-height: 1.18 }
+.count caption { position: static; width: auto; height: auto; clip-path: none; text-align: start }
 .count tbody th { width: 40% }
 .signatures { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 12em), 1fr)); gap: 0 2em;
   break-inside: avoid }

@@ -122,6 +122,8 @@ export const MAX_HELD_HOST_BYTES: number = MAX_HELD_BYTES / 4
  * - `short` is for queries that the node answers from memory. One client IP address gets at most half of the
  *   slots.
  * - `voters` is for `voter`. It has more slots, because these queries cross to the node in batches.
+ * - `boards` is for queries about ballots, which wait for the disk if their election has ended. It has more
+ *   slots than the node lets wait (`../chain/limits.ts`), so live elections keep some.
  * - `ballots` has many slots, because a ballot keeps its slot until it is final.
  * - `envelopes` is for return codes, which wait for the trustee's thread (`../trustee/envelopes.ts`).
  * - `watch` is for clients that wait for a change. A client that finds no slot asks again and again instead.
@@ -139,6 +141,7 @@ export const QUESTION_LINES = {
    */
   own: { atOnce: 4, atOncePerHost: 4, waiting: 2048, waitingPerHost: 2048 },
   voters: { atOnce: 256, atOncePerHost: 192, waiting: 4096, waitingPerHost: 2048 },
+  boards: { atOnce: 56, atOncePerHost: 4, waiting: 4096, waitingPerHost: 2048 },
   ballots: { atOnce: 1024, atOncePerHost: 768, waiting: 4096, waitingPerHost: 2048 },
   envelopes: { atOnce: 256, atOncePerHost: 32, waiting: 4096, waitingPerHost: 2048 },
   watch: { atOnce: 4096, atOncePerHost: 3072, waiting: 0, waitingPerHost: 0 },

@@ -51,6 +51,8 @@ const LONG: ReadonlySet<Protocol> = new Set<Protocol>(['archive', 'blocks', 'lef
 /** The queue of each protocol with short answers, if it is not `short`. */
 const LINES: Readonly<Partial<Record<Protocol, LineName>>> = {
   voter: 'voters',
+  ballot: 'boards',
+  growth: 'boards',
   submit: 'ballots',
   cast: 'ballots',
   envelopes: 'envelopes',
@@ -68,6 +70,7 @@ export class Questions {
   readonly #lines: Readonly<Record<LineName, RequestQueue>> = {
     short: new RequestQueue(QUESTION_LINES.short),
     voters: new RequestQueue(QUESTION_LINES.voters),
+    boards: new RequestQueue(QUESTION_LINES.boards),
     ballots: new RequestQueue(QUESTION_LINES.ballots),
     envelopes: new RequestQueue(QUESTION_LINES.envelopes),
     watch: new RequestQueue(QUESTION_LINES.watch),

@@ -6,6 +6,7 @@ import assert from 'node:assert/strict'
 import type { Browser as Chromium, Page } from 'playwright-core'
 import { readAsset } from '../../apps/desk/assets.ts'
 import type { Browser } from '../support/desk/desk.ts'
+import { PASSPHRASE } from '../support/desk/desk.ts'
 import { ELECTION as election, settingsOf, withMail } from '../support/desk/mail-desk.ts'
 import { refusal } from '../support/office/mail-server.ts'
 import { withTokenIssuer } from '../support/office/oauth-mail.ts'
@@ -35,7 +36,10 @@ async function openPage(chromium: Chromium, { host, place, cookie }: Browser, pa
   const [name = '', value = ''] = cookie.split('=')
   await context.addCookies([{ name, value, domain: '127.0.0.1', path: `/${place}/` }])
   const page = await context.newPage()
-  await page.goto(`http://${host}/${place}/${path}`)
+  await page.goto(`http://${host}/${place}/unlock?${new URLSearchParams({ next: path })}`)
+  for (const field of await page.getByLabel('Passphrase of your key').all()) await field.fill(PASSPHRASE)
+  await page.getByRole('button', { name: 'Continue' }).press('Enter')
+  await page.waitForURL((url) => !url.pathname.endsWith('/unlock'))
   return page
 }
 

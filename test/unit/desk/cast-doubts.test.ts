@@ -6,7 +6,7 @@ import { DeskFolder } from '../../../apps/desk/store/folder.ts'
 import { bookOf, serverFile } from '../../../apps/desk/store/mail.ts'
 import { makePrivateDirectory, replaceFile } from '../../../apps/office/files.ts'
 import { toHex } from '../../../core/base/index.ts'
-import { atADesk, type Browser } from '../../support/desk/desk.ts'
+import { atADesk, type Browser, PASSPHRASE } from '../../support/desk/desk.ts'
 import { soon, voted } from '../../support/desk/ending.ts'
 import { SECOND } from '../../support/desk/registrar.ts'
 import { credentialOf } from '../../support/ledger/changes.ts'
@@ -32,10 +32,11 @@ interface Poll {
 
 /** Calls `use` when a poll of two electorates is counted. The desk has kept a register of each. */
 function withCountedPoll(use: (poll: Poll) => Promise<void>): Promise<void> {
-  return atADesk(async ({ chain, folder: path, restart }) => {
+  return atADesk(async ({ chain, folder: path, restart, browser: first }) => {
     const terms = soon(chain)
     const uuids = voted(chain, electorateDrafts(chain, {}, [terms, terms]), 2, 1)
     extend(chain, [], terms.closesAt)
+    await first.post('unlock', { next: 'keys', passphrase: PASSPHRASE })
     const desk = await DeskFolder.open(path)
     const wards: Ward[] = []
     for (const uuid of uuids) {

@@ -8,6 +8,7 @@ import { toHex } from '../../../core/base/index.ts'
 import { publicCredentialsJson } from '../../../core/election/index.ts'
 import { atADesk, type Browser, type DeskScene, PASSPHRASE } from '../../support/desk/desk.ts'
 import { previewList } from '../../support/desk/lists.ts'
+import { plainCodes } from '../../support/desk/plain-codes.ts'
 import {
   aDraft,
   aPreparation,
@@ -168,11 +169,11 @@ describe('voting codes at the desk', () => {
         (await readdir(place)).filter((name) => name.startsWith('credentials')),
         ['credentials'],
       )
-      const codes = await readFile(join(place, 'credentials/credentials.csv'), 'utf8')
+      const codes = await readFile(plainCodes(folder, election, 'credentials.csv'), 'utf8')
       const { length } = chain.blocks
       await browser.send('codes', make)
       assert.equal(chain.blocks.length, length)
-      assert.equal(await readFile(join(place, 'credentials/credentials.csv'), 'utf8'), codes)
+      assert.equal(await readFile(plainCodes(folder, election, 'credentials.csv'), 'utf8'), codes)
       const tasks = await browser.open(`election?election=${election}`)
       assert.match(tasks.text, /Waiting for registrar 2 to act by .*must sign the list of voters first/s)
 

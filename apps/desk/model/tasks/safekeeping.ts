@@ -1,4 +1,7 @@
 /** The tasks that keep codes and registers from being lost or stolen. */
+
+import { isBeforeClosing } from '../../../../core/ledger/index.ts'
+import { recordsOf } from '../members.ts'
 import { onlyWithCodes } from './enrolment.ts'
 import { done, isRegistrar, type Rule, type TaskId, todo } from './task.ts'
 
@@ -6,9 +9,10 @@ import { done, isRegistrar, type Rule, type TaskId, todo } from './task.ts'
 export const SAFEKEEPING: readonly TaskId[] = ['restore', 'save-codes', 'delete-codes']
 
 export const restore: Rule = onlyWithCodes((situation) => {
-  const { register, areCodesNeeded } = situation.files.safekeeping ?? {}
+  const { register } = situation.files.safekeeping ?? {}
   if (!isRegistrar(situation) || (register !== 'lost' && register !== 'absent')) return undefined
-  return { ...todo('restore'), isOptional: register === 'absent' || !areCodesNeeded }
+  const isNeeded = recordsOf(situation).some(isBeforeClosing) || situation.files.paper?.step !== undefined
+  return { ...todo('restore'), isOptional: register === 'absent' || !isNeeded }
 })
 
 export const saveCodes: Rule = ({ files: { safekeeping } }) => {

@@ -113,6 +113,24 @@ describe('the architecture', () => {
     assert.equal(checkOfficeLayers(planted).length, planted.length)
   })
 
+  it('lets only the signing frames, and the practice, approve a plan', () => {
+    const approving = PRODUCT.filter(({ text }) => /import \{[^}]*\bapprove\b|as Approved</.test(text))
+    assert.deepEqual(
+      approving
+        .map(({ path }) => path)
+        .filter((path) => path.startsWith('apps/'))
+        .sort(),
+      [
+        'apps/cli/confirm.ts',
+        'apps/desk/model/practice/sample.ts',
+        'apps/desk/pages/frame/signing.ts',
+        'apps/desk/pages/meeting/meeting-page.ts',
+        'apps/office/library/officer.ts',
+        'apps/office/plan.ts',
+      ],
+    )
+  })
+
   it('keeps the desk in layers: store, model, pages', () => {
     const planted = [
       aSourceFile('apps/desk/store/a.ts', "import type { B } from '../model/b.ts'"),

@@ -44,3 +44,21 @@ export async function requireApproval<P extends Plan>(
   if (approved !== undefined) return approved
   throw new OfficeError('not-confirmed', declined)
 }
+
+/** Asks one question for each of an act's doubts. Fails with the `advice` of the first that the user declines. */
+export async function requireAnswers<P extends Plan>(
+  prompter: Prompter,
+  plan: P,
+  questions: readonly { readonly text: string; readonly advice: string; readonly needsYes: boolean }[],
+): Promise<Approved<P>> {
+  const shown = hashOfPlan(plan)
+  for (const { text, advice, needsYes } of questions)
+    if (!(await (needsYes ? prompter.agrees(text) : prompter.confirms([text]))))
+      throw new OfficeError('not-confirmed', `nothing was signed. ${advice}`)
+  return approve(plan, shown)
+}
+
+/** Approves a plan that was made again after the question. Fails if it differs from the approved one. */
+export function requireUnchanged<P extends Plan>(approved: Approved<P>, again: P): Approved<P> {
+  return approve(again, hashOfPlan(approved))
+}

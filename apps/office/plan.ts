@@ -5,7 +5,7 @@
 import { toHex } from '../../core/base/index.ts'
 import { sha256Hex } from '../../core/crypto/index.ts'
 import { OfficeError } from './error.ts'
-import type { SigningOffice } from './offices.ts'
+import type { Session, SigningOffice } from './offices.ts'
 import type { Problem } from './problem.ts'
 
 /** The plan of an act. An act can add fields that only inform, which the hash does not cover. */
@@ -53,4 +53,9 @@ export function approve<P extends Plan>(plan: P, shown: string): Approved<P> {
  */
 export function coveredBy<P extends Plan>(_approved: Approved<Plan>, plan: P): Approved<P> {
   return plan as Approved<P>
+}
+
+/** A session in which the officer signs one approved plan, and the plans that follow from it. */
+export interface ApprovedSession extends Session {
+  readonly approved: Approved<Plan>
 }

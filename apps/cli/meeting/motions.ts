@@ -24,7 +24,6 @@ import { readText } from '../../office/files.ts'
 import type { NetworkOptions } from '../../office/network.ts'
 import type { Session } from '../../office/offices.ts'
 import { resultFields, resultText } from '../../office/output/text/result-text.ts'
-import { approve, hashOfPlan } from '../../office/plan.ts'
 import { answerLines, quorumPreview, rulePreview, ruleText } from '../../office/plans/drafts/preview.ts'
 import {
   type MotionAct,
@@ -40,7 +39,7 @@ import { motionDraft, type Wording } from '../../office/plans/meeting/drafts.ts'
 import { MOTIONS_BYTES_MAX } from '../../office/plans/meeting/limits.ts'
 import { motionRoll, motionRollsIn } from '../../office/plans/meeting/rolls.ts'
 import { count, oneLine, table } from '../../office/text.ts'
-import { requireApproval } from '../confirm.ts'
+import { requireApproval, requireUnchanged } from '../confirm.ts'
 import { type OfficeOptions, withNetwork, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 
@@ -112,10 +111,10 @@ function commandOf(
         return planMotion(read, motionOnFloor(read, motion.number), act, reason, roll)
       }
       const lines = [...wordingLines(motion.record), ...standingLines(motion), `You are about to ${act} it.`]
-      const shown = hashOfPlan(await requireApproval(context, planIn(meeting), lines))
+      const approved = await requireApproval(context, planIn(meeting), lines)
       // The question may have stayed on the screen for a long time.
       const plan = planIn(await followMeeting(client, id, meeting))
-      const status = await signMotion(approve(plan, shown), session)
+      const status = await signMotion(requireUnchanged(approved, plan), session)
       if (act !== 'close' || status?.state !== 'made') return
       context.progress('the closing is signed; waiting for the verdict')
       const counted = await asResult(client.waitFor(motion.record.draft.uuid, hasResult, timeoutS * 1000))

@@ -4,7 +4,7 @@ import { shell } from '../../../core/base/index.ts'
 import { type ElectionRecord, takesStrikes } from '../../../core/ledger/index.ts'
 import { usageError } from '../../office/error.ts'
 import type { Session } from '../../office/offices.ts'
-import { approve, hashOfPlan } from '../../office/plan.ts'
+import { type Approved, coveredBy, type Plan } from '../../office/plan.ts'
 import { noteCarried } from '../../office/plans/ending/carried-notes.ts'
 import { earlierPaperVoters, readOriginals } from '../../office/plans/ending/release.ts'
 import type { CheckedRoll, RollInput } from '../../office/plans/rolls/roll-signing.ts'
@@ -27,7 +27,7 @@ export async function settleEarlierPaper(
   file: string,
   options: EarlierPaperOptions,
   context: Context,
-): Promise<(() => Promise<void>) | undefined> {
+): Promise<((roll: Approved<Plan>) => Promise<void>) | undefined> {
   const { client } = session
   const { uuid } = copy.draft
   const voters = earlierPaperVoters(copy, await readOriginals(client, [copy]))
@@ -52,13 +52,13 @@ export async function settleEarlierPaper(
     return undefined
   }
   for (const line of carriedLines(carried)) context.progress(line)
-  return async () => {
+  return async (roll) => {
     await noteCarried(session, uuid, carried.voters)
     const read = await client.election(uuid)
     if (!takesStrikes(read.record)) return adviseCarry(copy, register, oldRegister, context)
     const plan = await planStrikes(session, [{ read }], carried.voters, context)
     // The registrar has approved these names with the roll.
-    const struck = await signStrikes(approve(plan, hashOfPlan(plan)), session)
+    const struck = await signStrikes(coveredBy(roll, plan), session)
     requireAllStruck(struck)
     reportElection(struck[0]!, context)
   }

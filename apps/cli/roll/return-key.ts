@@ -3,9 +3,9 @@
 import { shell } from '../../../core/base/index.ts'
 import { type AccompaniedDraft, provisionsOf } from '../../../core/ledger/index.ts'
 import { OfficeError } from '../../office/error.ts'
-import { approve, hashOfPlan } from '../../office/plan.ts'
 import { type KeyStanding, planReturnKeys, signReturnKeys } from '../../office/plans/rolls/return-key.ts'
 import { oneLine } from '../../office/text.ts'
+import { requireAnswers } from '../confirm.ts'
 import { type OfficeOptions, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 
@@ -41,7 +41,8 @@ export async function runReturnKey(
 ): Promise<void> {
   const keys = await withOffice('registrar', options, context, async (session) => {
     const plan = await planReturnKeys(session.client, directory)
-    return signReturnKeys(approve(plan, hashOfPlan(plan)), session, options.page)
+    // The plan leaves the printer no choice, so there is no question.
+    return signReturnKeys(await requireAnswers(context, plan, []), session, options.page)
   })
   context.say(...keys.map(({ name, state }) => `${oneLine(name)}: ${STATES[state]}`))
   const isEarly = keys.some(({ state }) => state === 'awaits-roll' || state === 'awaits-ceremony')

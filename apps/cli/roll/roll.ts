@@ -5,10 +5,10 @@ import type { Client } from '../../../client/index.ts'
 import { shell, toHex } from '../../../core/base/index.ts'
 import { isSeriesId } from '../../../core/ledger/index.ts'
 import { keepHeapSmall } from '../../../node/garbage.ts'
-import { OfficeError, usageError } from '../../office/error.ts'
+import { usageError } from '../../office/error.ts'
 import { namesOf } from '../../office/names.ts'
 import type { NetworkOptions } from '../../office/network.ts'
-import { type Approved, approve, hashOfPlan } from '../../office/plan.ts'
+import type { Approved } from '../../office/plan.ts'
 import { custodyText } from '../../office/plans/drafts/custody.ts'
 import { awaitsReturnKey } from '../../office/plans/rolls/return-key.ts'
 import {
@@ -25,7 +25,7 @@ import { readRoll, withoutSpares } from '../../office/register/codes/roll.ts'
 import { isReserveWithPaper } from '../../office/register/rolls/exchange/compare.ts'
 import { count } from '../../office/text.ts'
 import { completed } from '../advice.ts'
-import { warnOfProblems } from '../confirm.ts'
+import { requireAnswers, warnOfProblems } from '../confirm.ts'
 import { type OfficeOptions, withNetwork, withOffice } from '../connect.ts'
 import type { Context } from '../context.ts'
 import { reportPapers } from '../series/registrar.ts'
@@ -137,8 +137,9 @@ export async function runSign(
     const plan = await showRolls(session.client, id, file, { ...options, ...own, content }, context)
     if (!options.publishes) await requireReservesRegister(session.client, plan.rolls[0]!, context)
     const settle = await settleEarlierPaper(session, plan.rolls[0]!, file, options, context)
-    const rolls = await signRolls(await confirmRolls(plan, context), session)
-    await settle?.()
+    const approved = await confirmRolls(plan, context)
+    const rolls = await signRolls(approved, session)
+    await settle?.(approved)
     if (isSeriesId(id)) reportPapers(id, { ...plan, rolls }, context)
     else report(rolls[0]!, options.voters, context)
   })
@@ -241,11 +242,12 @@ async function confirmRolls(plan: RollPlan, context: Context): Promise<Approved<
   const codes = ['terms', ...plan.problems.map(({ code }) => code)]
   const isAccepted = plan.rolls.every(({ record }) => record.roll !== undefined)
   const settled = isAccepted ? ['terms', 'without-ticket', 'omitted'] : []
-  for (const [code, [act, advice]] of Object.entries(QUESTIONS)) {
-    if (!codes.includes(code) || settled.includes(code)) continue
-    const what = `You are about to ${act}.`
-    if (!(await (code === 'omitted' ? context.agrees(what) : context.confirms([what]))))
-      throw new OfficeError('not-confirmed', `nothing was signed. ${advice}`)
-  }
-  return approve(plan, hashOfPlan(plan))
+  const questions = Object.entries(QUESTIONS)
+    .filter(([code]) => codes.includes(code) && !settled.includes(code))
+    .map(([code, [act, advice]]) => ({
+      text: `You are about to ${act}.`,
+      advice,
+      needsYes: code === 'omitted',
+    }))
+  return requireAnswers(context, plan, questions)
 }

@@ -12,7 +12,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { fieldTime } from '../../../office/local-time.ts'
 import { openSession, type Session } from '../../../office/offices.ts'
-import { type Approved, approve, hashOfPlan, type Plan } from '../../../office/plan.ts'
+import { type Approved, coveredBy, hashOfPlan, type Plan } from '../../../office/plan.ts'
 import {
   type ChangePlan,
   planChange,
@@ -144,34 +144,36 @@ export async function signCorrection(
     return key && openSession(session, { ...key, office, path: keyPath(desk.folder, office) }, session)
   }
   if (ending !== undefined) {
-    const outcomes = await signChange(approve(ending, content.ending!), session)
+    const outcomes = await signChange(coveredBy(plan, ending), session)
     requireInTime(ending, outcomes)
     if (outcomes.some(({ state }) => state !== 'made')) return
   }
   const administrator = content.publication && (await sessionOf('administrator'))
   if (!administrator) return
-  await sendDraft(desk, edit.folder, draft, approve(publication, content.publication), administrator)
+  await sendDraft(desk, edit.folder, draft, coveredBy(plan, publication), administrator)
   const registrar = content.list && (await sessionOf('registrar'))
   if (!registrar) return
   desk.network!.forgetAll()
   const copy = await loadElection(desk, publication.papers?.id ?? edit.uuid, true)
   if (copy === undefined || !(await signRoll(desk, copy, plan, registrar))) return
-  if (isCarried !== undefined) await settleEarlierPaper(desk, copy.uuid, isCarried, registrar)
+  if (isCarried !== undefined)
+    await settleEarlierPaper(desk, copy.uuid, isCarried, { ...registrar, approved: plan })
 }
 
 /** Signs the copy's roll, unless its plan has anything that the clerk has not seen. */
 async function signRoll(
   desk: Desk,
   copy: DeskElection,
-  { content, originals }: Approved<CorrectionPlan>,
+  approved: Approved<CorrectionPlan>,
   session: Session,
 ): Promise<boolean> {
+  const { content, originals } = approved
   const { voters } = copy.journal
   if (voters === undefined || findTask(copy.situation, 'codes')?.state !== 'todo') return false
   if (publishedRolls(copy).length > 0 || (await digestOf(copy.folder, voters)) !== content.list) return false
   const { problems, keepsCodes, count } = await planCodes(desk, copy, voters)
   const hasNewVoters = count > (eligibleOf(originals[0]!)?.voters ?? count)
   if (problems.length > 0 || keepsCodes !== content.keepsLetters || hasNewVoters) return false
-  await publishCodes(desk, copy, voters, session)
+  await publishCodes(desk, copy, voters, { ...session, approved })
   return true
 }

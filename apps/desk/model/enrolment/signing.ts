@@ -6,7 +6,7 @@ import { exchangeIn } from '../../../../core/election/internal.ts'
 import { type ElectionRecord, isVoid } from '../../../../core/ledger/index.ts'
 import { isFailure, OfficeError } from '../../../office/error.ts'
 import { warn } from '../../../office/message.ts'
-import type { Session } from '../../../office/offices.ts'
+import type { ApprovedSession } from '../../../office/plan.ts'
 import { standingOf } from '../../../office/plans/rolls/roll-transactions.ts'
 import { readRoll } from '../../../office/register/codes/roll.ts'
 import type { Listed } from '../../../office/register/rolls/exchange/lost.ts'
@@ -42,7 +42,7 @@ export async function signAll(
   election: DeskElection,
   counted: Counted,
   { isComplete, allowsTwice }: Answers,
-  session: Session,
+  session: ApprovedSession,
 ): Promise<void> {
   const readAgain = async ({ draft }: ElectionRecord): Promise<ElectionRecord> =>
     (await session.client.election(draft.uuid)).record
@@ -97,7 +97,7 @@ function isSpare({ uuid, situation }: DeskElection, roll: MadeRoll): boolean {
 export async function signExchanged(
   desk: Desk,
   { uuid, folder, journal }: DeskElection,
-  session: Session,
+  session: ApprovedSession,
 ): Promise<void> {
   const out = fileIn(folder.path, 'exchanged')
   await rm(out, { recursive: true, force: true })
@@ -113,7 +113,7 @@ export async function signExchanged(
 /** Signs a roll that every registrar makes alike, unless a roll is accepted or the exchange was abandoned. */
 async function signIfOpen(
   desk: Desk,
-  session: Session,
+  session: ApprovedSession,
   uuid: string,
   file: string,
   listed?: Listed,

@@ -5,7 +5,7 @@ import { fromHex, toHex } from '../../../../core/base/index.ts'
 import { type ElectionRecord, isCopy, provisionsOf, takesStrikes } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../../office/error.ts'
 import type { Session } from '../../../office/offices.ts'
-import { type Approved, approve, hashOfPlan } from '../../../office/plan.ts'
+import { type Approved, type ApprovedSession, coveredBy } from '../../../office/plan.ts'
 import {
   isDraftOfCopy,
   planStrikeRetraction,
@@ -210,7 +210,7 @@ export async function settleEarlierPaper(
   desk: Desk,
   uuid: string,
   stillCount: boolean,
-  session: Session,
+  session: ApprovedSession,
 ): Promise<void> {
   desk.network!.forgetAll()
   const { record: copy } = await session.client.election(uuid)
@@ -241,5 +241,5 @@ export async function settleEarlierPaper(
     ticks.map((tick) => paperVoterOf(tick)),
   )
   const plan = { ...strikes, ticks, unchecked: new Set<KnownVoter>(), needsTrust: false }
-  await signTicks(home, approve(plan, hashOfPlan(plan)), session)
+  await signTicks(home, coveredBy(session.approved, plan), session)
 }

@@ -25,6 +25,7 @@ import type { Desk } from '../desk.ts'
 import { loadElection } from '../situation.ts'
 import { planContext } from '../surroundings.ts'
 import { publishCodes } from '../voters/codes.ts'
+import { planFrom } from '../voters/rolls.ts'
 import { SAMPLE_OPENS_IN_S } from './limits.ts'
 import { neighboursVote } from './neighbours.ts'
 import { SAMPLE_MAPPING, SAMPLE_VOTERS, sampleDraft, sampleVoters } from './town.ts'
@@ -51,7 +52,11 @@ export async function holdSample(desk: DeskWithTexts, { progress, ...rest }: Rep
       const election = await loadElection(desk, uuid)
       if (election === undefined) throw new OfficeError('no-peer', 'the practice network does not answer')
       progress('roll', 0.3)
-      await signAs(desk, 'registrar', reporter, (session) => publishCodes(desk, election, VOTERS, session))
+      const plan = await planFrom(desk, election, VOTERS)
+      const approved = approve(plan, hashOfPlan(plan))
+      await signAs(desk, 'registrar', reporter, (session) =>
+        publishCodes(desk, election, VOTERS, { ...session, approved }),
+      )
       await prepareLetters(desk, folder)
       progress('opening', 0.6)
       await client.waitFor(uuid, takesBallots, (opensInS + FINALITY_TIMEOUT_S) * 1000)

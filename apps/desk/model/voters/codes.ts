@@ -15,7 +15,7 @@ import {
 import { createDirectory } from '../../../../node/file-system.ts'
 import { warn } from '../../../office/message.ts'
 import type { Session } from '../../../office/offices.ts'
-import type { Plan } from '../../../office/plan.ts'
+import type { ApprovedSession, Plan } from '../../../office/plan.ts'
 import { motionsText } from '../../../office/plans/meeting/rolls.ts'
 import { personKey } from '../../../office/reading/voters/directory.ts'
 import { listAtScale, requiredScale } from '../../../office/reading/voters/scale.ts'
@@ -75,7 +75,7 @@ export function publishCodes(
   desk: Desk,
   election: DeskElection,
   voters: StoredList,
-  session: Session,
+  session: ApprovedSession,
 ): Promise<void> {
   return desk.keyring.holding(session.key, () => publish(desk, election, voters, session))
 }
@@ -84,7 +84,7 @@ async function publish(
   desk: Desk,
   election: DeskElection,
   voters: StoredList,
-  session: Session,
+  session: ApprovedSession,
 ): Promise<void> {
   const { uuid, folder, papers } = election
   const hashIn = async (...place: string[]): Promise<Uint8Array> =>

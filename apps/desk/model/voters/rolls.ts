@@ -6,8 +6,7 @@ import { custodyOf } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
 import { OfficeError } from '../../../office/error.ts'
 import { warn } from '../../../office/message.ts'
-import type { Session } from '../../../office/offices.ts'
-import { approve, hashOfPlan, type Plan } from '../../../office/plan.ts'
+import { type ApprovedSession, coveredBy, type Plan } from '../../../office/plan.ts'
 import { custodyProblems } from '../../../office/plans/drafts/custody.ts'
 import { planRolls, type RollInput, signRolls } from '../../../office/plans/rolls/roll-signing.ts'
 import { keyPath } from '../../store/keys.ts'
@@ -38,7 +37,7 @@ export async function planFrom<Source>(
  */
 export async function signOwnRolls(
   { folder }: Desk,
-  session: Session,
+  session: ApprovedSession,
   id: string,
   file: string,
   input: RollInput,
@@ -60,5 +59,5 @@ export async function signOwnRolls(
     ...custodyProblems(plan.custody).map(({ code }) => code),
   ]
   for (const { code, message } of plan.problems) if (!shown.includes(code)) warn(reporter, message)
-  await signRolls(approve(plan, hashOfPlan(plan)), session)
+  await signRolls(coveredBy(session.approved, plan), session)
 }

@@ -5,8 +5,8 @@
 import { equalBytes, toHex } from '../../../../core/base/index.ts'
 import { type Part, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
-import { openSession, type Session } from '../../../office/offices.ts'
-import { type Approved, approve, hashOfPlan, type Plan } from '../../../office/plan.ts'
+import { openSession } from '../../../office/offices.ts'
+import { type Approved, type ApprovedSession, approve, hashOfPlan, type Plan } from '../../../office/plan.ts'
 import type { Signatures } from '../../../office/reading/chain/signatures.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { heldKey, isRemoved, keyPath } from '../../store/keys.ts'
@@ -34,7 +34,7 @@ export interface Signing<P extends Plan> extends Pick<Screen, 'title' | 'back'> 
   /** The page that takes the form, and the fields from which it plans again. */
   readonly path: string
   readonly fields: Readonly<Record<string, string>>
-  readonly sign: (plan: Approved<P>, session: Session) => Promise<unknown>
+  readonly sign: (plan: Approved<P>, session: ApprovedSession) => Promise<unknown>
   /** The address of the page that shows the progress and the outcome. */
   readonly next: string
 }
@@ -69,7 +69,8 @@ export async function signingPage<P extends Plan>(
     (reporter) =>
       network!.whileSending(reporter, async (connection) => {
         const session = await openSession(connection, key, { timeoutS: FINALITY_TIMEOUT_S, reporter })
-        await signing.sign(approve(plan, shown), session)
+        const approved = approve(plan, shown)
+        await signing.sign(approved, { ...session, approved })
       }),
     shown,
   )

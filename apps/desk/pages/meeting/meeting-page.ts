@@ -3,6 +3,7 @@
 import { followMeeting, type Proceedings } from '../../../../client/index.ts'
 import { closingOf, seriesIdIn } from '../../../../core/ledger/index.ts'
 import { openSession, type Session } from '../../../office/offices.ts'
+import { type Approved, approve, type Plan } from '../../../office/plan.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { meetingKeys } from '../../model/meeting.ts'
 import { electionZone } from '../../model/situation.ts'
@@ -60,12 +61,19 @@ export function linkIn(
   return linkTo(path, { election: roster.record.draft.uuid, ...more })
 }
 
-/** Starts an act in the background, with the meeting read anew. Leads to the meeting's page, which shows how it ends. */
-export async function acting(
+/**
+ * Plans an act with the meeting read anew, and signs it in the background if its hash is still the `shown` one.
+ * Leads to the meeting's page, which shows how it ends.
+ */
+export async function acting<P extends Plan>(
   request: PageRequest,
   known: Proceedings,
   office: DeskOffice,
-  act: (meeting: Proceedings, session: Session) => Promise<unknown>,
+  act: {
+    readonly shown: string
+    readonly plan: (meeting: Proceedings) => P | Promise<P>
+    readonly sign: (plan: Approved<P>, session: Session) => Promise<unknown>
+  },
 ): Promise<Redirect> {
   const { work, network, folder } = request
   const goTo = linkIn(known, 'meeting')
@@ -78,7 +86,11 @@ export async function acting(
       reporter,
     })
     const meeting = await followMeeting(session.client, known.id, known)
-    await act(meeting, session).finally(() => network!.forget(known.id))
+    try {
+      await act.sign(approve(await act.plan(meeting), act.shown), session)
+    } finally {
+      network!.forget(known.id)
+    }
   })
   return { goTo }
 }

@@ -6,7 +6,6 @@ import { isVoid } from '../../../../core/ledger/index.ts'
 import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
 import { isHandover } from '../../../office/handover.ts'
 import { userText } from '../../../office/html.ts'
-import { approve } from '../../../office/plan.ts'
 import { motionOnFloor, planMotion, signMotion } from '../../../office/plans/meeting/acts.ts'
 import { MOTIONS_FILE, motionRollsIn } from '../../../office/plans/meeting/rolls.ts'
 import { requestsOf } from '../../../office/reading/chain/requests.ts'
@@ -237,16 +236,19 @@ async function submit(request: PageRequest, meeting: Proceedings, form: Form): P
   const motions = await motionsOf(request, meeting)
   if (motions !== undefined) await saveMotions(rosterFolder(request, meeting), motions.text)
   if (does === 'sign' || does === 'open' || does === 'close' || does === 'cancel')
-    return acting(request, meeting, 'registrar', async (fresh, session) => {
-      const motion = motionOnFloor(fresh, Number(form.text('number')))
-      const plan = planMotion(
-        fresh,
-        motion,
-        does,
-        form.exact('reason'),
-        await rollOfMotion(request, fresh, motion),
-      )
-      await signMotion(approve(plan, form.text(PLAN_FIELD)), session)
+    return acting(request, meeting, 'registrar', {
+      shown: form.text(PLAN_FIELD),
+      plan: async (fresh) => {
+        const motion = motionOnFloor(fresh, Number(form.text('number')))
+        return planMotion(
+          fresh,
+          motion,
+          does,
+          form.exact('reason'),
+          await rollOfMotion(request, fresh, motion),
+        )
+      },
+      sign: signMotion,
     })
   const { keyring } = seatIn(request, meeting)
   if (does === 'lock') request.keyring.lock()

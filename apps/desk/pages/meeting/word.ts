@@ -6,7 +6,7 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { loadTexts as loadResults } from '../../../locales/compiled/results.ts'
 import { textOf } from '../../../office/message.ts'
 import type { Session } from '../../../office/offices.ts'
-import { type Approved, approve, hashOfPlan } from '../../../office/plan.ts'
+import { type Approved, coveredBy, hashOfPlan } from '../../../office/plan.ts'
 import {
   planMotion,
   planWording,
@@ -143,9 +143,11 @@ async function submit(request: PageRequest, meeting: Proceedings, form: Form): P
   // The clerk has typed the wording, and has seen only which number it gets.
   const reason = texts.meeting.reasons.reworded
   const shown = hashOfPlan(planWording(meeting, wording, reason, Number(form.text('number'))))
-  return acting(request, meeting, 'administrator', (fresh, session) =>
-    put(request, approve(planWording(fresh, wording, reason), shown), session),
-  )
+  return acting(request, meeting, 'administrator', {
+    shown,
+    plan: (fresh) => planWording(fresh, wording, reason),
+    sign: (plan, session) => put(request, plan, session),
+  })
 }
 
 /** Drafts the motion. A chair who is also a registrar signs it, and signs the cancellation of the earlier one. */
@@ -160,5 +162,5 @@ async function put(request: PageRequest, plan: Approved<WordingPlan>, session: S
   const acts = replaced.map((one) => planMotion(meeting, one, 'cancel', content.reason))
   if (roll !== undefined) acts.push(planMotion(meeting, motion, 'sign', content.reason, roll))
   // These acts follow from the approved wording alone.
-  for (const act of acts) await signMotion(approve(act, hashOfPlan(act)), { ...session, key })
+  for (const act of acts) await signMotion(coveredBy(plan, act), { ...session, key })
 }

@@ -4,7 +4,7 @@
  */
 
 import { companionOf } from '../../../../core/ledger/index.ts'
-import type { Session } from '../../../office/offices.ts'
+import type { ApprovedSession } from '../../../office/plan.ts'
 import { replacementProblems } from '../../../office/plans/rolls/maker.ts'
 import { ownRecord } from '../../model/members.ts'
 import { partNames } from '../../model/safekeeping/registers.ts'
@@ -150,7 +150,7 @@ export async function codesSigning(
     path: offered ? 'voters' : 'codes',
     fields: offered ? { does: 'take', seen: form!.text('seen') } : {},
     next: linkTo('codes', { election: uuid }),
-    sign: async (_: unknown, session: Session) => {
+    sign: async (_: unknown, session: ApprovedSession) => {
       // Store the list first. If the roll cannot be replaced, the clerk needs it to check another registrar's roll.
       if (offered) await useList(folder, offered)
       await publishCodes(request, election, voters, session)

@@ -21,7 +21,7 @@ import { OfficeError } from '../../error.ts'
 import { textOf } from '../../message.ts'
 import { namesOf } from '../../names.ts'
 import type { Session } from '../../offices.ts'
-import { type Approved, approve, hashOfPlan, type Plan } from '../../plan.ts'
+import { type Approved, type ApprovedSession, coveredBy, type Plan } from '../../plan.ts'
 import { returnCodesFault } from '../../reading/drafts/return-codes.ts'
 import {
   belongsTo,
@@ -138,14 +138,14 @@ export async function signReturnKeys(
 export async function afterSigning(
   signed: readonly ElectionRecord[],
   directory: string,
-  session: Session,
+  session: ApprovedSession,
 ): Promise<readonly ElectionRecord[]> {
   const { client, key } = session
   const isDue = signed.some((one) => one.roll && awaitsReturnKey(one) && isPrinter(one, key.publicKey))
   if (!isDue || (await returnSecretsIn(directory)).length === 0) return signed
   // The approval of a roll covers its return key, without which the election cannot open.
   const plan = await planReturnKeys(client, directory)
-  await signReturnKeys(approve(plan, hashOfPlan(plan)), session)
+  await signReturnKeys(coveredBy(session.approved, plan), session)
   return Promise.all(signed.map(async ({ draft }) => (await client.election(draft.uuid)).record))
 }
 

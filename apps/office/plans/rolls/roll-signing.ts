@@ -322,6 +322,6 @@ export async function signRolls(plan: Approved<RollPlan>, session: Session): Pro
     })
     signed.push(await (rolls.length > 1 ? signing.catch(ofPaper(record)) : signing))
   }
-  const now = await afterSigning(signed, plan.directory, session)
+  const now = await afterSigning(signed, plan.directory, { ...session, approved: plan })
   return rolls.map((one, i) => ({ ...one, record: now[i]! }))
 }

@@ -44,6 +44,8 @@ export interface ConnectionLimits {
   readonly idleMs: number
   /** How long it stays open at a crowded port: long enough for the next request of a page that loads. */
   readonly crowdedIdleMs: number
+  /** How long it stays open at a crowded port that had room for it at first: while most voters read. */
+  readonly crowdedReadingMs: number
   /** How long a client may take to read its last answer and leave, after GOAWAY. */
   readonly lingerMs: number
   /** How long headers of HTTP/1.1, or the answer to the settings of HTTP/2, may take: one packet. */
@@ -62,6 +64,7 @@ export const CONNECTION_LIMITS: ConnectionLimits = {
   maxParallelCalls: 4096,
   idleMs: 180_000,
   crowdedIdleMs: 5000,
+  crowdedReadingMs: 60_000,
   lingerMs: 10_000,
   headersMs: 10_000,
   requestMs: 60_000,

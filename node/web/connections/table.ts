@@ -2,9 +2,10 @@
  * Keeps all connections of a port, and limits their sum. A connection lasts while its voter reads, because a
  * handshake costs more than all of a voter's requests. But it needs memory, so the table makes room:
  *
- * 1. A crowded port closes idle connections, the longest idle first. Those that last carried a file or a
- *    receipt go before the others: browsers have one connection for files and one for requests without cookies.
- *    A loaded page needs only the second, and only until the voter has cast.
+ * 1. A crowded port closes idle connections. First go those that last carried a file or a receipt: browsers
+ *    have one connection for files and one for requests without cookies, and a loaded page needs only the
+ *    second. Then go those that have been idle for long, and then those that have just become idle. If the
+ *    longest idle always went, each voter of a crowd would lose the connection just before the next request.
  * 2. A full port takes a connection from the host that has most.
  * 3. If too many requests run in parallel, the host that has most of them loses its busiest connection.
  *
@@ -31,8 +32,10 @@ export class ConnectionTable {
   readonly #handler: CallHandler
   readonly #all = new Set<WebConnection>()
   readonly #hosts = new Map<string, HostEntry>()
-  /** The idle connections that will hardly be used again, and those of voters who read. */
+  /** The idle connections that will hardly be used again. */
   readonly #spent: Since = new Map()
+  /** The other idle connections: at first, and once the port has had room to keep them. */
+  readonly #recent: Since = new Map()
   readonly #reading: Since = new Map()
   /** The connections whose clients were asked to leave. */
   readonly #closing: Since = new Map()
@@ -68,7 +71,7 @@ export class ConnectionTable {
     entry.connections.add(connection)
     this.#hosts.set(host, entry)
     this.#all.add(connection)
-    this.#reading.set(connection, performance.now())
+    this.#recent.set(connection, performance.now())
     socket.on('close', () => this.#remove(connection))
     this.#closeIdle(performance.now())
     return connection
@@ -121,23 +124,32 @@ export class ConnectionTable {
     this.#unlist(connection)
     call.onClose(() => {
       calls.delete(call)
-      const idle = call.method === 'POST' && !call.endsVisit ? this.#reading : this.#spent
+      const idle = call.method === 'POST' && !call.endsVisit ? this.#recent : this.#spent
       if (calls.size > 0) countParallel(-1)
       else idle.set(connection, performance.now())
     })
   }
 
   #closeIdle(now: number): void {
-    const { maxConnections, crowdedConnections, idleMs, crowdedIdleMs } = this.#limits
+    const { maxConnections, crowdedConnections, idleMs, crowdedIdleMs, crowdedReadingMs } = this.#limits
     const crowded = Math.min(crowdedConnections, CROWDED_SHARE * maxConnections)
-    for (const idle of [this.#spent, this.#reading])
+    const closeAmong = (idle: Since, crowdedMs: number): void => {
       for (const [connection, since] of idle) {
         const isCrowded = this.#all.size - this.#closing.size > crowded
-        if (now - since < (isCrowded ? crowdedIdleMs : idleMs)) break
+        if (now - since < (isCrowded ? crowdedMs : idleMs)) break
         idle.delete(connection)
         this.#closing.set(connection, now)
         connection.control.close()
       }
+    }
+    closeAmong(this.#spent, crowdedIdleMs)
+    closeAmong(this.#reading, crowdedReadingMs)
+    closeAmong(this.#recent, crowdedIdleMs)
+    for (const [connection, since] of this.#recent) {
+      if (now - since < crowdedIdleMs) break
+      this.#recent.delete(connection)
+      this.#reading.set(connection, since)
+    }
   }
 
   /** Returns whether a host may have another connection, and closes an older one if that is necessary. */
@@ -174,6 +186,7 @@ export class ConnectionTable {
 
   #unlist(connection: WebConnection): void {
     this.#spent.delete(connection)
+    this.#recent.delete(connection)
     this.#reading.delete(connection)
     this.#closing.delete(connection)
   }

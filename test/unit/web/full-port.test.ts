@@ -7,9 +7,12 @@ import { CONNECTION_LIMITS } from '../../../node/web/limits.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 
 /** Returns a function that connects to a port with this many connections, and makes a request if it has a URL. */
-function aPort(maxConnections: number): (host: string, url?: string) => { readonly destroyed: boolean } {
+function aPort(
+  maxConnections: number,
+  crowdedIdleMs = MAX_WAIT_MS,
+): (host: string, url?: string) => { readonly destroyed: boolean } {
   const table = new ConnectionTable(
-    { ...CONNECTION_LIMITS, maxConnections, crowdedIdleMs: MAX_WAIT_MS },
+    { ...CONNECTION_LIMITS, maxConnections, crowdedIdleMs, crowdedReadingMs: MAX_WAIT_MS },
     (call) => {
       call.hasBallot = call.url === '/cast'
     },
@@ -42,6 +45,17 @@ describe('a full port', () => {
     assert.deepEqual(
       [1, 1, 1, 2].map((host) => connect(`192.0.2.${host}`).destroyed),
       [false, false, true, false],
+    )
+  })
+})
+
+describe('a crowded port', () => {
+  it('keeps the connections of voters who already read, and closes those that become idle later', () => {
+    const connect = aPort(4, 0)
+    const sockets = [1, 2, 3, 4].map((host) => connect(`192.0.2.${host}`))
+    assert.deepEqual(
+      sockets.map(({ destroyed }) => destroyed),
+      [false, false, true, true],
     )
   })
 })

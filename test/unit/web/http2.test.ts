@@ -171,8 +171,8 @@ describe('HTTP/2 at the port of the pages', () => {
     assert.deepEqual([await client.receives(FRAME.reset), client.count(FRAME.data)], [true, 0])
   })
 
-  it('says GOAWAY to idle connections when crowded: first those for files or after a receipt, then the longest idle', async () => {
-    await start({ crowdedConnections: 5, crowdedIdleMs: 0 })
+  it('says GOAWAY to idle connections when crowded: first the spent ones, then the longest idle', async () => {
+    await start({ crowdedConnections: 5, crowdedIdleMs: 0, crowdedReadingMs: 0 })
     const casting = await aClient(1, '/cast', 'POST')
     const [older, newer] = [await aClient(1, '/', 'POST'), await aClient(1, '/', 'POST')]
     const forFiles = await aClient(1, '/')

@@ -169,7 +169,7 @@ async function duringSilence({ clerk, mails, minutes }: Scene, open: Page): Prom
   say(`voters on paper: ${await clerk.page.locator('section.mistakes').innerText()}`)
   await clerk.click('Elections')
   await clerk.click('New election')
-  await clerk.click('Begin')
+  await clerk.click('Yes or no')
   await clerk.type('Name of the election', 'Written without a network')
   await clerk.click('Continue')
   await clerk.sees('There is a problem')

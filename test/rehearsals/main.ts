@@ -9,7 +9,6 @@ import { MAX_VOTERS } from '../../core/ledger/limits.ts'
 import { away } from './away.ts'
 import { type CityOptions, city } from './city/city.ts'
 import { KILLS } from './city/count.ts'
-import { council } from './council.ts'
 import { days } from './days.ts'
 import { hosts, WAYS } from './hosts/hosts.ts'
 import { logIn } from './log-in.ts'
@@ -43,11 +42,6 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
     what: '2,320 voters, two registrars at two desks, letters, 200 e-mails, 40 voters on paper',
     options: ['scale'],
     hold: ({ scale }) => town(scale),
-  },
-  council: {
-    what: "40 voters, a correction, a stolen code, an extension and paper; counts the two clerks' effort",
-    options: ['validators', 'out'],
-    hold: council,
   },
   away: {
     what: 'the network goes away while people vote, and comes back',

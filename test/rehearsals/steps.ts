@@ -110,10 +110,10 @@ export async function compareAndSign(
 
 /** Sets up a mail server that sends so many e-mails in a minute. */
 export async function setUpMail(clerk: Clerk, mails: MailOffice, pace: number): Promise<void> {
-  await clerk.click('Set up the mail server')
   await clerk.type('Name of the server', '127.0.0.1')
   await clerk.type('Port', `${mails.port}`)
   await clerk.page.getByRole('radio', { name: /^None/ }).check()
+  clerk.effort.clicks++
   await clerk.type('E-mail address of the sender', 'vote@town.example')
   await clerk.type('Name of the sender', 'Town hall')
   await clerk.type('E-mails per minute', `${pace}`)

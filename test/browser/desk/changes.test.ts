@@ -1,36 +1,21 @@
-/**
- * The scenario `council` with a node and two desks in this process. Its election also gets a new voter and a
- * standstill here, which costs less than a second election.
- */
+/** Two clerks change the plans of a running election, with a node and two desks in this process. */
 
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { letterLink } from '../../../client/index.ts'
 import { awaitsCount, closingOf, madeChanges } from '../../../core/ledger/index.ts'
 import { officialRefusals } from '../../e2e/official-tool.ts'
 import { psephosJson, requireBuild } from '../../e2e/processes.ts'
-import { skipToClosing } from '../../e2e/town.ts'
-import {
-  afterTheVote,
-  beforeTheVote,
-  CANDIDATES,
-  type Council,
-  cast,
-  duringTheVote,
-  scanLetter,
-} from '../../rehearsals/council.ts'
-import {
-  agreeOn,
-  doTask,
-  leaveAt,
-  recordOnce,
-  type Scene,
-  sitting,
-  withScene,
-} from '../../rehearsals/council-scene.ts'
+import { skipToOpening, skipToResult } from '../../e2e/town.ts'
+import { codesIn } from '../../rehearsals/steps.ts'
+import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { requireBeleniosTool } from '../../support/programs/belenios-tool.ts'
 import { requireChromium } from '../chromium.ts'
-import type { Clerk } from './clerk.ts'
+import { answerOnPaper, type Clerk } from './clerk.ts'
+import { aPlainElection, CANDIDATES, VOTERS } from './plain-election.ts'
+import { agreeOn, doTask, leaveAt, press, recordOnce, type Scene, scan, withScene } from './scene.ts'
+import { opened, resume } from './town/clicks.ts'
 
 const HOUR_MS = 3_600_000
 
@@ -41,29 +26,60 @@ describe('changes of plans by clicks', () => {
     requireBuild()
   })
 
-  it('counts the right ballots after a typo, a stolen code, a missing voter and a standstill', () =>
-    withScene({ validators: 1 }, async (scene) => {
-      const election = await beforeTheVote(scene, allowReopening)
-      await duringTheVote(scene, election)
-      await sitting(scene, { signatures: 4, files: 0 }, async () => {
-        await reopenAfterStandstill(scene, election)
-        await addVoter(scene, election)
-      })
-      await sitting(scene, { signatures: 6, files: 0 }, () => count(scene, election))
+  it('counts the right ballots after a stolen code, an extension, a standstill and a missing voter', () =>
+    withScene({}, async (scene) => {
+      const { town, pat, skipTo } = scene
+      const { uuid, codes } = await aPlainElection(scene, allowReopening)
+      const letters = await opened(pat, 'Open the spare letters')
+      const spares = await codesIn(letters).finally(() => letters.close())
+      const cast = (code: string, choice: number): Promise<unknown> =>
+        town.client.vote(uuid, code, [[0, ...CANDIDATES.map((_, i) => Number(i === choice))]], MAX_WAIT_MS)
+      await skipToOpening(town, uuid, skipTo)
+      await cast(codes[0]!, 2)
+      await replaceStolen(scene, letterLink(town.pages[0]!, uuid, codes[0]!))
+      await cast(spares[0]!, 0)
+      for (const name of ['All tasks of this election', 'Change plans', 'Extend voting'])
+        await pat.click(name)
+      await moveEnd(scene, '15:00', 'Some letters arrived late')
+      await reopenAfterStandstill(scene, uuid)
+      await cast(codes[1]!, 0)
+      await addVoter(scene)
+      await cast(spares[1]!, 1)
+      await count(scene, uuid)
     }))
 })
 
 async function allowReopening(clerk: Clerk): Promise<void> {
-  const fold = clerk.page.getByText('More options')
-  await fold.click()
+  await answerOnPaper(clerk, false)
+  await clerk.unfold('More options')
   await clerk.page.getByLabel('how long may registrars take to reopen').selectOption('24h')
-  await fold.click()
 }
 
-async function reopenAfterStandstill(scene: Scene, election: Council): Promise<void> {
+async function replaceStolen(scene: Scene, stolenLink: string): Promise<void> {
+  const { pat, sam } = scene
+  await pat.click('All tasks of this election')
+  await resume(pat, 'Replace a code')
+  await pat.type('Name of the voter', VOTERS[0]!)
+  await pat.click('Find')
+  await pat.page.getByLabel('The code was stolen').check()
+  await pat.click('Continue')
+  await pat.sign('Sign this change')
+  await pat.sees('Hand out no letter yet')
+  await doTask(sam, 'Decide on a requested change')
+  await sam.sees('A ballot was cast with the old code')
+  await sam.sign('Sign this change')
+  const thief = await scan(scene, stolenLink)
+  await press(scene, thief, 'Start', 'Continue')
+  await leaveAt(scene, thief, 'The office has replaced this voting code')
+}
+
+async function moveEnd(scene: Scene, time: string, reason: string): Promise<void> {
+  await scene.pat.page.getByRole('group', { name: 'New end of voting' }).getByLabel('Time').fill(time)
+  await agreeOn(scene, reason)
+}
+
+async function reopenAfterStandstill(scene: Scene, uuid: string): Promise<void> {
   const { town, pat, skipTo } = scene
-  const { uuid } = election
-  const late = election.codes[2]!
   const closing = closingOf((await town.client.election(uuid)).record)
   await town.kill(0)
   await skipTo(closing + HOUR_MS)
@@ -71,20 +87,11 @@ async function reopenAfterStandstill(scene: Scene, election: Council): Promise<v
   await recordOnce(scene, uuid, awaitsCount)
   await doTask(pat, 'Decide what to do about too few ballots')
   await pat.click('Reopen the voting')
-  await leaveAt(
-    scene,
-    await scanLetter(scene, election, late),
-    'The count waits until the registrars release',
-  )
-  await pat.page.getByRole('group', { name: 'New end of voting' }).getByLabel('Time').fill('20:00')
-  await agreeOn(scene, 'The power failed')
+  await moveEnd(scene, '20:00', 'The power failed')
   await recordOnce(scene, uuid, (record) => closingOf(record) === closing + 5 * HOUR_MS)
-  await cast(scene, election, late, [CANDIDATES.slice(0, 1), 'Yes'])
 }
 
-/** Adds Dora, who then votes. Sam is still on the page "Change plans". */
-async function addVoter(scene: Scene, election: Council): Promise<void> {
-  const { pat, sam } = scene
+async function addVoter({ pat, sam }: Scene): Promise<void> {
   await sam.click('Replace a code')
   await sam.unfold('Add a voter')
   for (const clerk of [sam, pat]) {
@@ -94,16 +101,14 @@ async function addVoter(scene: Scene, election: Council): Promise<void> {
     await clerk.sign('Sign this change')
   }
   await pat.sees(/Give spare letter 2 to \W?Dora/)
-  await cast(scene, election, election.spares[1]!, [CANDIDATES.slice(0, 2), 'Yes'])
 }
 
-async function count(scene: Scene, election: Council): Promise<void> {
-  const { town, skipTo } = scene
-  const { uuid } = election
-  await skipToClosing(town, uuid, skipTo)
-  const notice = await afterTheVote(scene, election)
-  assert.match(notice, /4 of 41/, 'the added voter is eligible, and the unused spares are not')
-  const { record } = await town.client.election(uuid)
+async function count({ town, pat, skipTo }: Scene, uuid: string): Promise<void> {
+  const record = await skipToResult(town, uuid, skipTo)
+  assert.deepEqual(record.result?.map(String), ['0,2,1,0'], 'blank first; the stolen ballot does not count')
+  await doTask(pat, 'Check the provisional result')
+  // The added voter is eligible, and the unused spares are not.
+  await pat.sees('3 of 6')
   assert.deepEqual(
     madeChanges(record).map(({ request, signers }) => `${request.change.kind} by ${signers.length}`),
     ['replace by 2', 'move by 2', 'move by 2', 'add by 2'],

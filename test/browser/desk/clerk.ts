@@ -31,6 +31,8 @@ export interface Clerk {
   sees(text: string | RegExp): Promise<void>
   /** Checks the page like `click`, but presses nothing. */
   look(): Promise<void>
+  /** Types the passphrase if the desk shows nothing else without it. */
+  unlock(): Promise<void>
   /** Opens a fold, unless it is open. */
   unfold(title: string | RegExp): Promise<void>
   /** Presses a button that needs the key. Types the passphrase first if the button's form asks for it. */
@@ -88,7 +90,14 @@ export async function aClerk(
     complaints,
     effort,
     counts,
-    click: async (name) => (await reach(name)).click(),
+    click: async (name) => {
+      await (await reach(name)).click()
+      await clerk.unlock()
+    },
+    unlock: async () => {
+      await page.waitForLoadState()
+      if (await page.locator('form[action=unlock]').isVisible()) await clerk.clickWithKey('Continue')
+    },
     type: async (label, text) => {
       effort.fields++
       await shown(page.getByLabel(label)).fill(text)
@@ -113,6 +122,7 @@ export async function aClerk(
         await passphrase.fill(PASSPHRASE)
       }
       await button.click()
+      if (name !== 'Continue') await clerk.unlock()
     },
     sign: async (name) => {
       await clerk.clickWithKey(name)
@@ -202,7 +212,7 @@ export async function beginDraft(
   begins: FieldTime,
   ends: FieldTime,
 ): Promise<void> {
-  for (const button of ['Elections', 'New election', 'Begin']) await clerk.click(button)
+  for (const button of ['Elections', 'New election', 'Yes or no']) await clerk.click(button)
   await clerk.type('Name of the election', name)
   await typeTime(clerk, 'Voting begins', begins)
   await typeTime(clerk, 'Voting ends', ends)

@@ -1,25 +1,13 @@
 /** Two registrars end an election by clicks, with a node and two desks in this process. */
+
 import assert from 'node:assert/strict'
-import { readFileSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { readFileSync } from 'node:fs'
 import { verifyDeclaration } from '../../../apps/office/output/report/declaration.ts'
 import { awaitsCount, hasResult } from '../../../core/ledger/index.ts'
 import { requireBuild } from '../../e2e/processes.ts'
 import { skipToClosing, skipToOpening } from '../../e2e/town.ts'
 import {
-  bothSign,
-  doTask,
-  findDue,
-  NAME,
-  recordOnce,
-  type Scene,
-  sitting,
-  withScene,
-} from '../../rehearsals/council-scene.ts'
-import {
-  compareAndSign,
   countPaper,
-  printLetters,
   saved,
   saveHandover,
   signTask,
@@ -29,11 +17,11 @@ import {
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { requireChromium } from '../chromium.ts'
 import { faultsOf } from '../vote/screen.ts'
-import { answerOnPaper, bringVoters, continueTo, dayIn, importList, typeTime } from './clerk.ts'
+import { answerOnPaper } from './clerk.ts'
+import { aPlainElection, CANDIDATES, VOTERS } from './plain-election.ts'
+import { bothSign, doTask, findDue, recordOnce, type Scene, sitting, withScene } from './scene.ts'
 
-const CANDIDATES = ['Katherine Voss', 'Omar Haddad', 'Mei Tanaka'] as const
 const [VOSS, HADDAD, TANAKA] = CANDIDATES
-const VOTERS = ['Ada Birch', 'Ben Cole', 'Cy Dunn', 'Dev Ellis', 'Eva Frost']
 /** The electronic choices of the first voters. Ada also votes on paper, for Haddad. */
 const CHOICES = [VOSS, VOSS, VOSS, HADDAD]
 
@@ -44,9 +32,9 @@ describe('the end of an election by clicks', () => {
   })
 
   it('has a late and a wrong strike, paper totals, a release, a tie, its lot and a declaration', () =>
-    withScene({ validators: 1, out: process.env.PSEPHOS_PICTURES, checksAccess: true }, async (scene) => {
+    withScene({ out: process.env.PSEPHOS_PICTURES, checksAccess: true }, async (scene) => {
       const { town, skipTo } = scene
-      const { uuid, codes } = await prepare(scene)
+      const { uuid, codes } = await aPlainElection(scene, (pat) => answerOnPaper(pat, true))
       assert.equal(codes.length, VOTERS.length)
       await skipToOpening(town, uuid, skipTo)
       for (const [i, choice] of CHOICES.entries())
@@ -73,33 +61,6 @@ describe('the end of an election by clicks', () => {
       await print(scene)
     }))
 })
-
-async function prepare({ town, pat, sam }: Scene): Promise<{ uuid: string; codes: readonly string[] }> {
-  const list = join(town.directory, 'voters.csv')
-  writeFileSync(list, ['Name', ...VOTERS].join('\n'))
-  await pat.click('New election')
-  await pat.page.getByLabel('One of several answers').check()
-  await pat.click('Begin')
-  await pat.type('Name of the election', NAME)
-  await typeTime(pat, 'Voting begins', [dayIn(2), '09:00'])
-  await typeTime(pat, 'Voting ends', [dayIn(4), '13:00'])
-  await continueTo(pat, 'Voters')
-  await importList(pat, list, VOTERS.length)
-  await pat.type(/^Question$/, 'Who should lead the council?')
-  for (const [i, name] of CANDIDATES.entries()) await pat.type(new RegExp(`^Answer ${i + 1}$`), name)
-  await continueTo(pat, 'How people vote')
-  await answerOnPaper(pat, true)
-  await continueTo(pat, 'Review')
-  await pat.sign('Publish this election')
-  await pat.sign(/publish the list$/)
-  const uuid = new URL(pat.page.url()).searchParams.get('election')!
-  const file = await saveHandover(pat)
-  await findDue(sam, 'Import the list of voters')
-  await bringVoters(sam, list, VOTERS.length)
-  await compareAndSign(sam, file)
-  await findDue(pat, 'Print the letters')
-  return { uuid, codes: await printLetters(pat) }
-}
 
 /** The polling station's list arrives after the closing, and has Eva by mistake. */
 async function strikeLate({ pat, sam }: Scene): Promise<void> {

@@ -38,7 +38,7 @@ describe('a clerk without a mouse', () => {
           await page.getByRole('heading', { level: 1, name: heading }).waitFor()
         }
         await enter('New election', 'What do you want to ask?')
-        await enter('Begin', 'Details')
+        await enter('Yes or no', 'Details')
         await type('Name of the election', 'The bridge')
         for (const day of DAYS) {
           await tabTo(page, 'Date')

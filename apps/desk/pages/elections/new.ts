@@ -16,8 +16,8 @@ import { organiserFile } from '../../store/profile.ts'
 import { printersOf } from '../draft/provision-fields.ts'
 import { sourceOf } from '../draft/source.ts'
 import type { Form } from '../forms.ts'
-import { actions, lead, paragraph } from '../frame/components.ts'
-import { button, checkbox, choices, hidden, postForm } from '../frame/fields.ts'
+import { actions, lead, list, paragraph, quiet } from '../frame/components.ts'
+import { button, checkbox, hidden, postForm } from '../frame/fields.ts'
 import { linkTo, type Page, type PageRequest, type PageResponse, type Screen } from '../page.ts'
 
 /** The fields in which a corrected copy keeps the officers of its original. The form does not show them. */
@@ -41,18 +41,15 @@ export const newElectionPage: Page = {
       back: ['elections', t.title],
       body: postForm('new', [
         newId(),
-        choices({
-          name: 'template',
-          legend: t.new,
-          hint: t.templateHint,
-          value: 'yes-no',
-          options: templatesFor(hasRules).map((value) => ({
-            value,
-            text: t.templates[value].name,
-            hint: t.templates[value].example,
-          })),
-        }),
-        actions(button(t.begin)),
+        paragraph(t.templateHint),
+        list(
+          templatesFor(hasRules).map((value) => [
+            button(t.templates[value].name, undefined, 'secondary', { name: 'template', value }),
+            quiet(t.templates[value].example),
+          ]),
+          'rows',
+          { id: 'templates' },
+        ),
       ]),
     }
   },

@@ -11,6 +11,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { type Html, html } from '../../../office/html.ts'
 import { isChangeable } from '../../../office/plans/changes/scope.ts'
+import { takesVoterChanges } from '../../../office/plans/voters/code-change.ts'
 import { READING_FRESH_MS } from '../../limits.ts'
 import { finishFollowUp } from '../../model/follow-ups.ts'
 import { recordsOf } from '../../model/members.ts'
@@ -143,7 +144,13 @@ async function screenOf(request: PageRequest, vote: DeskVote<DeskElection>): Pro
       situation.files.voters !== undefined && tableLinks(texts, uuid),
       record &&
         (isChangeable(record, now) || madeChanges(record).length > 0) &&
-        actions(correctButton(request, election), linkButton(changes, texts.plans.title, 'secondary')),
+        actions(
+          correctButton(request, election),
+          isRegistrar(situation) &&
+            recordsOf(situation).some(takesVoterChanges) &&
+            linkButton(linkTo('spares', { election: uuid }), texts.spares.title, 'secondary'),
+          linkButton(changes, texts.plans.title, 'secondary'),
+        ),
       draftLinks(texts, uuid, record),
     ],
   }

@@ -150,6 +150,9 @@ async function screenOf(
         paragraph(texts.spares.printStory),
         paragraph(link(linkTo('letters-file', { election: uuid, spares: 1 }), texts.spares.print, NEW_TAB)),
       ],
+      task.state === 'done' &&
+        findTask(situation, 'mail')?.state === 'todo' &&
+        paragraph(link(linkTo('mail', { election: uuid }), texts.elections.tasks.mail)),
       heading(t.again),
       paragraph(t.againStory),
       hasDigits(situation) && paragraph(texts.digits.letters.lost),

@@ -10,6 +10,7 @@ import { electionPage } from '../elections/election-page.ts'
 import {
   details,
   facts,
+  heading,
   link,
   linkButton,
   list,
@@ -24,8 +25,8 @@ import { electionForm, hidden, rowButton } from '../frame/fields.ts'
 import { linkTo, type Page, type PageRequest, type Screen } from '../page.ts'
 import { outdatedListHtml } from '../voters/outdated-list.ts'
 import { namesHtml } from './outcomes.ts'
-import { serverFirst } from './parts.ts'
 import { placeOf } from './sending.ts'
+import { serverForm } from './server.ts'
 import { notYetText, obstacleText } from './view.ts'
 
 export const mailPage: Page = electionPage({
@@ -56,20 +57,23 @@ function screenOf(request: PageRequest, mails: ElectionMail): Screen {
       checksMaker(election)
         ? paragraph(t.cast.story)
         : hasDigits(election.situation) && paragraph(textOf((all) => all.returnCodes.onlyLetters, texts.tag)),
-      server.isTested
-        ? paragraph(
-            withLink(
-              userText(t.through({ host: server.host, from: server.from })),
-              linkTo('mail-server', { election: election.uuid }),
-              t.changeServer,
-            ),
-          )
-        : serverFirst(texts, mails),
+      server.isTested &&
+        paragraph(
+          withLink(
+            userText(t.through({ host: server.host, from: server.from })),
+            linkTo('mail-server', { election: election.uuid }),
+            t.changeServer,
+          ),
+        ),
       facts([
         [t.withAddress, recipients.length - without.length],
         [t.without, without.length],
       ]),
       without.length > 0 && details(t.withoutNames, namesHtml(request, without)),
+      !server.isTested && [
+        heading(t.setServer),
+        serverForm(request, election.uuid, { settings: server, stored: server }),
+      ],
       list(
         mailingsOf(election).map((mailing) =>
           stack([
@@ -105,7 +109,8 @@ export const unreachedPage: Page = electionPage({
     const { record } = await loadMail(request, election)
     const voter = form.text('voter')
     if (record.failures.has(voter)) await bookOf(election.folder).note({ what: 'reached', voter })
-    return undefined
+    const { unreached } = await bookOf(election.folder).read()
+    return unreached === 0 ? { goTo: linkTo('election', { election: election.uuid }) } : undefined
   },
 })
 

@@ -70,19 +70,7 @@ function screenOf(
   const back = linkTo('mail', { election })
   const place = placeOf(election, to)
   const hasArrived = to !== '' && work.at(place)?.state === 'done' && settings.isTested === true
-  const editing = stack([
-    paragraph(t.story),
-    electionFileForm('mail-server', election, [
-      hidden('before', versionOf(valuesOf(stored))),
-      fieldsOf(texts, settings, errors),
-      signInFields(request, settings, errors),
-      field(
-        { name: 'to', label: t.to, value: to || settings.replyTo || settings.from, more: ADDRESS },
-        errors,
-      ),
-      actions(button(t.test, 'test')),
-    ]),
-  ])
+  const editing = serverForm(request, election, { settings, stored }, to, errors)
   return {
     title: t.title,
     back: [back, texts.elections.tasks.mail],
@@ -95,6 +83,31 @@ function screenOf(
         ]
       : [workReport(request, place), editing],
   }
+}
+
+/** Draws the form that saves the settings and sends a test e-mail to the address `to`. */
+export function serverForm(
+  request: PageRequest,
+  election: string,
+  { settings, stored }: Shown,
+  to = '',
+  errors: FieldErrors = {},
+): Html {
+  const { texts } = request
+  const t = texts.mailServer
+  return stack([
+    paragraph(t.story),
+    electionFileForm('mail-server', election, [
+      hidden('before', versionOf(valuesOf(stored))),
+      fieldsOf(texts, settings, errors),
+      signInFields(request, settings, errors),
+      field(
+        { name: 'to', label: t.to, value: to || settings.replyTo || settings.from, more: ADDRESS },
+        errors,
+      ),
+      actions(button(t.test, 'test')),
+    ]),
+  ])
 }
 
 const ADDRESS = { autocomplete: 'email', inputmode: 'email', spellcheck: 'false' }

@@ -140,7 +140,11 @@ export function absentHtml(
 /** Draws a voter's name as a button that chooses this voter. */
 export function voterButton({ name, about, credential }: KnownVoter): Html {
   return withDetail(
-    button(userText(name), undefined, 'plain', { name: 'voter', value: credential }),
+    button(userText(name), undefined, 'plain', {
+      name: 'voter',
+      value: credential,
+      'aria-label': about !== '' && `${name}, ${about}`,
+    }),
     userText(about),
   )
 }

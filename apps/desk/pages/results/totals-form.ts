@@ -163,7 +163,7 @@ export function fileKey({ index }: Ranked): string {
 function fileFields({ paperTotals: t }: Texts, papers: readonly Counting[], errors: FieldErrors): Content {
   const fields = papers.flatMap(({ sheet, typed, prefix, record }) =>
     (takesFiles(sheet, typed) ? rankedOf(sheet) : []).map((one) => {
-      const label = `${prefix && `${record.draft.name}: `}${one.question.question}`
+      const label = (prefix && `${record.draft.name}: `) + one.question.question
       return field({ name: prefix + fileKey(one), label, type: 'file' }, errors)
     }),
   )

@@ -1,6 +1,6 @@
 /** Draws the typed totals of the paper ballots: the view before the registrar signs, and the view afterwards. */
 
-import { awaitsCount, registrarsOf } from '../../../../core/ledger/index.ts'
+import { registrarsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, listed, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
@@ -22,16 +22,7 @@ import { findTask } from '../../model/tasks/index.ts'
 import { familyIn } from '../../model/tasks/task.ts'
 import { awaitedHtml } from '../elections/task-parts.ts'
 import type { Form } from '../forms.ts'
-import {
-  type Content,
-  details,
-  heading,
-  lead,
-  linkButton,
-  list,
-  paragraph,
-  stack,
-} from '../frame/components.ts'
+import { type Content, details, heading, lead, list, paragraph, stack } from '../frame/components.ts'
 import { button, electionForm, hidden } from '../frame/fields.ts'
 import type { LocalTexts } from '../frame/format.ts'
 import { type Signing, signingPage } from '../frame/signing.ts'
@@ -125,7 +116,7 @@ export function restartForm(
   { uuid }: DeskElection,
   { record, prefix, isOnce }: Counting,
 ): Html {
-  const text = html`${isOnce ? t.correct : t.restart}${prefix && html` (${userText(record.draft.name)})`}`
+  const text = [isOnce ? t.correct : t.restart, prefix && html` (${userText(record.draft.name)})`]
   return electionForm('totals', uuid, [hidden('paper', prefix), button(text, 'restart', 'plain')])
 }
 
@@ -140,8 +131,7 @@ function othersAgreedHtml(texts: Texts, { sheet }: Counting, { agreed }: TotalsP
 export function standing(request: PageRequest, election: DeskElection, papers: readonly Counting[]): Html {
   const { texts } = request
   const t = texts.paperTotals
-  const { situation, uuid } = election
-  const { record } = papers[0]!
+  const { situation } = election
   const parts = papers.map((one) => {
     const own = lastTotals(one.record, one.registrar, situation.now)!
     const fate = fateOf(one.record, own)
@@ -157,17 +147,9 @@ export function standing(request: PageRequest, election: DeskElection, papers: r
     'over-roll': textOf((all) => all.totals['over-roll'], texts.tag),
   }
   const task = findTask(situation, 'totals')
-  const next = awaitsCount(record) ? 'release' : 'result'
-  const onward = paragraph(
-    linkButton(
-      linkTo(next, { election: uuid }),
-      texts.elections.tasks[next === 'result' && record.ending ? 'provisional' : next],
-    ),
-  )
   return stack([
     isUniform && lead(verdicts[parts[0]!.fate]),
     task && awaitedHtml(request, election, task),
-    task?.state === 'done' && onward,
     parts
       .sort((a, b) => Number(b.isDisputed) - Number(a.isDisputed))
       .map(({ one, totals, fate, plan, isDisputed }) => [

@@ -1,16 +1,21 @@
-/** Measures the screens of a scenario as the browser draws them, and can save pictures of them. */
+/** Checks the screens of a story as the browser draws them, and can save pictures of them. */
 import { basename, join } from 'node:path'
 import { errors, type Page, type Request } from 'playwright-core'
-import { faultsOf } from '../browser/vote/screen.ts'
+import { faultsOf } from '../vote/screen.ts'
 
 const COMPUTER = { width: 1366, height: 768 }
 export const TELEPHONE = { width: 375, height: 667 }
 
+/** JSON, names from the source code, unfilled placeholders, and values that were never worded. */
+const INTERNAL = [
+  /[{[]\s*"|"\s*:\s*["{[]/g,
+  /(?<![\w+/=-])[a-z]{3,}(?:[A-Z][a-z]{2,}|At|Ms|Id|_[a-z]+)+(?![\w+/=-])/g,
+  /\b(?:nonce|uuid|companion|undefined|null|NaN)\b|\[object |\{\w+[,}]/g,
+]
+
 export class Screens {
   /** The rules that screens have broken. They are collected, so that one run shows them all. */
   readonly faults: string[] = []
-  /** For each signing page and step of a draft, the desk's visible words, and the words of its whole text. */
-  readonly words = new Map<string, readonly [number, number]>()
   readonly #out: string | undefined
   readonly #seen = new Set<string>()
   readonly #requests = new WeakMap<Page, Request>()
@@ -48,9 +53,15 @@ export class Screens {
     await tab.close()
   }
 
-  /** Checks a voter's screen. */
-  async onTelephone(page: Page): Promise<void> {
-    const name = await this.#measure(page, 'voter')
+  /** Checks a document to print. It has only one language. */
+  async onPaper(page: Page): Promise<void> {
+    const name = await this.#measure(page, basename(new URL(page.url()).pathname))
+    if (name !== undefined && this.#out !== undefined) await this.#save(page, name, 'en')
+  }
+
+  /** Checks a voter's or an observer's screen. */
+  async onTelephone(page: Page, kind = 'voter'): Promise<void> {
+    const name = await this.#measure(page, kind)
     if (name === undefined || this.#out === undefined) return
     for (const language of ['ja', 'en']) {
       await page.locator('#language').selectOption(language)
@@ -61,11 +72,13 @@ export class Screens {
   /** Returns a name for the screen; undefined if an earlier one had the same text. */
   async #measure(page: Page, kind: string): Promise<string | undefined> {
     await page.waitForLoadState()
-    const { text, words, boxes, hasBudget } = await page.evaluate(measure)
-    if (this.#seen.has(text)) return undefined
-    this.#seen.add(text)
+    const { text, whole, boxes } = await page.evaluate(measure)
+    // Voters' screens differ only in their choices.
+    const key = kind === 'voter' ? await page.locator('h1').innerText() : text
+    if (this.#seen.has(key)) return undefined
+    this.#seen.add(key)
     const name = `${String(this.count).padStart(3, '0')}-${kind}`
-    if (hasBudget) this.words.set(name, [words.length, text.match(/\S*\p{L}\S*/gu)!.length])
+    this.faults.push(...internalIn(whole).map((fault) => `${name}: ${fault}`))
     if (boxes.length > 1) this.faults.push(`${name} has several boxes above its button: ${boxes.join(' | ')}`)
     return name
   }
@@ -74,6 +87,7 @@ export class Screens {
     await page.locator(`html[lang=${language}]`).waitFor()
     const own = page.viewportSize()!
     const faults = [...(await faultsOf(page))]
+    if (language !== 'en') faults.push(...internalIn((await page.evaluate(measure)).whole))
     for (const size of [TELEPHONE, COMPUTER]) {
       await page.setViewportSize(size)
       const path = join(this.#out!, `${name}-${language}-${size.width}.png`)
@@ -97,25 +111,28 @@ async function photograph(page: Page, path: string, attempts = 5): Promise<void>
   }
 }
 
-/** Runs in a page. The words leave out numbers and the election's own texts, which stand in `bdi` or in fields. */
-function measure(): { text: string; words: string[]; boxes: string[]; hasBudget: boolean } {
-  const main = document.querySelector('main')!
+function internalIn(text: string): readonly string[] {
+  // The hint of an e-mail's text explains its placeholder.
+  return INTERNAL.flatMap((pattern) => [...text.matchAll(pattern)])
+    .filter(([found]) => found !== '{voter}')
+    .map(({ index }) => `JSON or an internal name in "${text.slice(Math.max(0, index - 30), index + 40)}"`)
+}
+
+/** Runs in a page. `whole` also has the folded texts, but not the random ids of elections. */
+function measure(): { text: string; whole: string; boxes: string[] } {
+  const main = document.querySelector('main') ?? document.body
   const shown = [...main.querySelectorAll<HTMLElement>('*')].filter(
     (one) => one.checkVisibility() && !one.closest('.heard'),
   )
-  const words = shown
-    .filter((one) => !one.closest('bdi, textarea, option'))
-    .flatMap((one): Node[] =>
-      one instanceof HTMLSelectElement
-        ? [...one.selectedOptions]
-        : [...one.childNodes].filter((node) => node instanceof Text),
-    )
-    .flatMap((node) => node.textContent!.split(/\s+/))
-    .filter((word) => /\p{L}/u.test(word))
+  const ids = new Set(`${location.href} ${main.innerHTML}`.match(/(?<=election=|#)\w{14,}/g))
+  const whole = [...document.body.querySelectorAll(':not(script, style)')]
+    .flatMap((one) => [...one.childNodes].filter((node) => node instanceof Text).map(({ data }) => data))
+    .join(' ')
+    .replace(/\w{14,}/g, (word) => (ids.has(word) ? '' : word))
   const button = shown.findIndex((one) => one.matches(':is(button, .button):not(.secondary, .plain)'))
-  const boxes = (button < 0 ? shown : shown.slice(0, button))
+  const boxes = shown
+    .slice(0, Math.max(0, button))
     .filter((one) => one.matches('.panel, .notice, .reminder, .warning'))
     .map((one) => one.innerText)
-  const hasBudget = main.querySelector('[name=plan], .draft-steps') !== null
-  return { text: main.innerText, words, boxes, hasBudget }
+  return { text: main.innerText, whole, boxes }
 }

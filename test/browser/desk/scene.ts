@@ -1,24 +1,27 @@
-/** The town of the scenario `council`, and how its two clerks and its voters find their way. */
+/** A town with one validator and two desks, and how its two clerks and its voters find their way. */
+
 import assert from 'node:assert/strict'
+import { cpSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
-import type { ElectionRecord } from '../../core/ledger/index.ts'
-import { startChromium } from '../browser/chromium.ts'
-import { aContext, type SkipPagesTo, skippingPages } from '../browser/clock.ts'
-import { aClerk, atTasks, type Clerk } from '../browser/desk/clerk.ts'
-import { deskProcess, twoDesks } from '../browser/desk/settled.ts'
-import { type PagesTown, startWithPages } from '../browser/town.ts'
-import { someOffices } from '../e2e/town.ts'
-import { MAX_WAIT_MS } from '../support/basics/max-wait.ts'
-import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
+import { startDesk } from '../../../apps/desk/index.ts'
+import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { someOffices } from '../../e2e/town.ts'
+import { reloadUntil, signTask, untilFresh } from '../../rehearsals/steps.ts'
+import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
+import { withDirectoryAndClock } from '../../support/basics/shifted-clock.ts'
+import { startChromium } from '../chromium.ts'
+import { aContext, type SkipPagesTo, skippingPages } from '../clock.ts'
+import { type PagesTown, startWithPages } from '../town.ts'
+import { aClerk, atTasks, type Clerk } from './clerk.ts'
 import { Screens, TELEPHONE } from './screens.ts'
-import { reloadUntil, signTask, untilFresh } from './steps.ts'
+import { type deskProcess, twoDesks } from './settled.ts'
 
-export const NAME = 'Millbrook council election'
+export const NAME = 'Millbrook town election'
 
-export interface CouncilOptions {
-  /** With one validator, it and the desks run in this process. */
-  readonly validators: number
+export interface TownSceneOptions {
+  /** Starts a desk. Default: in this process. */
+  readonly start?: typeof deskProcess
   readonly out?: string | undefined
   /** Whether axe checks each new kind of page, even without pictures. */
   readonly checksAccess?: boolean
@@ -33,20 +36,25 @@ export interface Scene {
   readonly sam: Clerk
   readonly screens: Screens
   readonly skipTo: SkipPagesTo
+  /** The folders of Pat's and Sam's desks. */
+  readonly folders: readonly string[]
+  /** Deletes a clerk's whole folder, and opens an empty desk. Returns the paths of the copies of the keys. */
+  replaceDesk(clerk: Clerk): Promise<string[]>
 }
 
 /** Calls `use` in a running town. Fails afterwards if a screen has broken a rule. */
 export function withScene(
-  { validators, out, checksAccess = false }: CouncilOptions,
+  { start = startDesk, out, checksAccess = false }: TownSceneOptions,
   use: (scene: Scene) => Promise<void>,
 ): Promise<void> {
   return withDirectoryAndClock(async (directory, skipTo) => {
     const names = { registrarNames: ['Pat Lane', 'Sam Reed'] }
     const town = await startWithPages(
-      await someOffices(join(directory, 'town'), validators, ['--name', 'Millbrook'], names),
+      await someOffices(join(directory, 'town'), 1, ['--name', 'Millbrook'], names),
     )
     const browser = await startChromium()
-    const desks = await twoDesks(town, validators === 1 ? undefined : deskProcess)
+    const desks = [...(await twoDesks(town, start))]
+    const folders = ['first-desk', 'second-desk'].map((name) => join(town.directory, name))
     const screens = new Screens(out)
     const clerkAt = async (url: string): Promise<Clerk> => {
       const clerk = await aClerk(browser, url, !checksAccess, (page) => screens.atDesk(page))
@@ -55,8 +63,29 @@ export function withScene(
       return clerk
     }
     try {
-      const [pat, sam] = [await clerkAt(desks[0].url), await clerkAt(desks[1].url)]
-      await use({ town, browser, pat, sam, screens, skipTo: skippingPages(browser, skipTo) })
+      const [pat, sam] = [await clerkAt(desks[0]!.url), await clerkAt(desks[1]!.url)]
+      const replaceDesk = async (clerk: Clerk): Promise<string[]> => {
+        const index = clerk === pat ? 0 : 1
+        const folder = folders[index]!
+        const stick = `${folder}-stick`
+        await clerk.page.goto('about:blank')
+        await desks[index]!.stop()
+        cpSync(join(folder, 'keys'), stick, { recursive: true })
+        rmSync(folder, { recursive: true })
+        desks[index] = await start({ folder })
+        await clerk.page.goto(desks[index].url)
+        return readdirSync(stick).map((office) => join(stick, office, `${office}.key`))
+      }
+      await use({
+        town,
+        browser,
+        pat,
+        sam,
+        screens,
+        folders,
+        replaceDesk,
+        skipTo: skippingPages(browser, skipTo),
+      })
       screens.faults.push(...pat.complaints, ...sam.complaints)
     } catch (cause) {
       const pages = browser.contexts().flatMap((context) => context.pages())
@@ -75,7 +104,7 @@ export function withScene(
 }
 
 /** Returns the sums of both clerks' counts. */
-export function countsOf({ pat, sam }: Scene): Clerk['counts'] {
+function countsOf({ pat, sam }: Scene): Clerk['counts'] {
   const sum = (key: keyof Clerk['counts']): number => pat.counts[key] + sam.counts[key]
   return { passphrases: sum('passphrases'), signatures: sum('signatures'), files: sum('files') }
 }

@@ -1,0 +1,40 @@
+/** Offers the clerk's next task on the page where the last one has ended, which saves the way by the task list. */
+import type { DeskElection } from '../../model/situation.ts'
+import { isOwnKey } from '../../model/tasks/task.ts'
+import { type VoteTask, voteTasks } from '../../model/tasks/vote.ts'
+import { loadVote } from '../../model/vote.ts'
+import { stack } from '../frame/components.ts'
+import { PLAN_FIELD } from '../frame/signing.ts'
+import { inZone } from '../frame/subject.ts'
+import type { Page } from '../page.ts'
+import { dueHtml } from './due.ts'
+import { addressOf } from './task-parts.ts'
+
+const isFollowUp = ({ request }: VoteTask): boolean => request?.missing === 0
+
+/** Puts the next task above a page, unless the clerk does that task there, or the page asks for a signature. */
+export function withNextTask(page: Page): Page {
+  const show: Page['show'] = async (request) => {
+    const screen = await page.show(request)
+    if (!('body' in screen) || screen.isWaiting) return screen
+    const body = stack(screen.body)
+    const vote =
+      !body.text.includes(`name="${PLAN_FIELD}"`) && (await loadVote(request, request.query.election ?? ''))
+    if (!vote) return screen
+    const isHere = (task: VoteTask<DeskElection>): boolean =>
+      addressOf(task.election, task)?.startsWith(`${page.path}?`) === true
+    // The maker of the codes finishes a follow-up on the page of its act.
+    // The page of the codes has its own button for the backup.
+    const next = voteTasks(vote).due.find(
+      (task) =>
+        task.state === 'todo' &&
+        task.id !== 'save-codes' &&
+        (!isFollowUp(task) ||
+          (isHere(task) && isOwnKey(vote.current.situation, task.request!.record.roll!.registrar))),
+    )
+    if (next === undefined || (isHere(next) && !isFollowUp(next))) return screen
+    const due = await dueHtml(inZone(request, vote.current.timeZone), vote, [next])
+    return { ...screen, body: [due, body] }
+  }
+  return { ...page, show }
+}

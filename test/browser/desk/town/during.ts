@@ -1,0 +1,80 @@
+/** What voters and clerks do while the vote is open. */
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { idText } from '../../../../apps/office/text.ts'
+import { letterLink, splitReceipts } from '../../../../client/index.ts'
+import { saveHandover, strikeFromFile, strikeTicked } from '../../../rehearsals/steps.ts'
+import { atTasks, type Clerk, PASSPHRASE } from '../clerk.ts'
+import { leaveAt, press, type Scene, scan } from '../scene.ts'
+import { TELEPHONE } from '../screens.ts'
+import { resume } from './clicks.ts'
+import { type Choices, ON_PAPER, streetOf, VOTERS } from './millbrook.ts'
+
+/** Votes on a telephone by a letter's link. Returns the number of screens, without the wait for the network. */
+export async function vote(
+  scene: Scene,
+  id: string,
+  code: string,
+  [, mayor, ward, referendum]: Choices,
+): Promise<number> {
+  const page = await scan(scene, letterLink(scene.town.pages[0]!, id, code))
+  const start = (await page.getByRole('button', { name: 'Start' }).boundingBox())!
+  if (start.y + start.height > TELEPHONE.height) scene.screens.faults.push('"Start" needs scrolling')
+  const before = await page.evaluate(() => history.length)
+  await press(scene, page, 'Start', 'Continue')
+  for (const answers of [mayor, [ward], [referendum]]) {
+    for (const answer of answers) await page.getByLabel(answer, { exact: true }).check()
+    await press(scene, page, 'Continue')
+  }
+  await press(scene, page, 'Cast my ballots')
+  await page.getByRole('heading', { level: 1, name: 'You have voted' }).waitFor()
+  const screens = 1 + (await page.evaluate(() => history.length)) - before
+  const [receipt] = await Promise.all([page.waitForEvent('download'), press(scene, page, 'Save the receipt')])
+  assert.equal(splitReceipts(readFileSync(await receipt.path(), 'utf8')).length, 3)
+  await leaveAt(scene, page, /^You have voted$/)
+  return screens
+}
+
+/** Gives the first voter a spare letter. */
+export async function replaceCode({ pat, sam }: Scene): Promise<void> {
+  await pat.click('All tasks of this election')
+  await resume(pat, 'Replace a code')
+  await pat.type('Name of the voter', VOTERS[0]!)
+  await pat.clickWithKey('Find')
+  await pat.click('Continue')
+  await pat.sign('Sign this change')
+  await resume(sam, 'Decide on a requested change')
+  await sam.sign('Sign this change')
+  await resume(pat, 'This is done')
+}
+
+/** Deletes a clerk's whole folder, and restores it from the keys and one file. */
+export async function loseDesk(scene: Scene, clerk: Clerk, file: string): Promise<void> {
+  const keys = await scene.replaceDesk(clerk)
+  await clerk.click('Restore a lost desk')
+  await clerk.page.getByLabel('Your backup, or another').setInputFiles(file)
+  await clerk.page.getByLabel('The copies of your keys').setInputFiles(keys)
+  await clerk.type('Passphrase', PASSPHRASE)
+  if (clerk === scene.sam) await clerk.type('Network id', idText(scene.town.trust.networkId))
+  await clerk.click(/^Restore$/)
+  await atTasks(clerk)
+  assert.doesNotMatch(
+    await clerk.page.locator('#due').innerText(),
+    /Print the letters|Import the list|Restore/,
+  )
+}
+
+/** Strikes off the voters on paper. Pat tells the two John Smiths apart by their addresses. */
+export async function strikeOff({ pat, sam }: Scene): Promise<void> {
+  await resume(pat, 'Strike off voters')
+  for (const [i, voter] of ON_PAPER.entries()) {
+    await pat.type('Name of the voter', VOTERS[voter]!)
+    await pat.click('Find')
+    await pat.click(streetOf(voter))
+    await pat.sees(`Review ${i + 1} voter`)
+  }
+  await strikeTicked(pat, ON_PAPER.length)
+  const file = await saveHandover(pat)
+  await resume(sam, 'Strike off voters')
+  await strikeFromFile(sam, file, ON_PAPER.length)
+}

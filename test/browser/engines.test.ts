@@ -146,7 +146,7 @@ async function readResult(visitor: Visitor, address: string): Promise<void> {
   await visitor.open(`${address}results.html`)
   await visitor.press('link', 'The park')
   await visitor.see('link', 'Recount here')
-  await visitor.read(/Yes\s+2\s+66\.7%\s+No\s+1\s+33\.3%/)
+  await visitor.read(/Yes\W+2\s+66\.7%\W+No\W+1\s+33\.3%/)
   await visitor.press('link', 'Recount here')
   await visitor.press('button', 'Recount here')
   await visitor.see('heading', 'The recount gives the certified result.')

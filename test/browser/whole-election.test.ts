@@ -67,7 +67,7 @@ describe('a whole election in the pages', () => {
 
         await skipToClosing(town, uuid, skippingPages(browser, skipTo))
         await page.goto(`${town.pages[0]}results.html#${uuid}`)
-        assert.match(await page.locator('.overview').innerText(), /Medlar\s+1\s+100\.0%\s+Quince\s+0\s+0\.0%/)
+        assert.match(await page.locator('.overview').innerText(), /Medlar\W+1\s+100\.0%\W+Quince\W+0\s+0\.0%/)
         await page.getByRole('link', { name: 'Recount here' }).click()
         await page.getByRole('button', { name: 'Recount here' }).click()
         await page.getByRole('heading', { name: 'The recount gives the certified result.' }).waitFor()

@@ -1,13 +1,8 @@
 /**
  * The entry point of the observers' pages. The part of the URL after `#` selects the screen:
-<<<<<<< HEAD
- * - Nothing: the list of elections.
+ * - Nothing: the list of live and recent elections. `/N` adds the newest N.
  * - `ID`: an election, a poll or a series. A ballot paper leads to its whole vote.
  * - `ID/details`: exactly this election, also if it is a ballot paper or has been corrected.
-=======
- * - Nothing: the list of live and recent elections. `/N` adds the newest N.
- * - `ID`: an election, a poll or a series.
->>>>>>> 0751cc015 (Read live elections first, and ended ones on demand)
  * - `ID/records`: an election's history.
  * - `ID/recount`: an election's recount.
  * - `ID/hall`: the screen for the hall of a meeting.

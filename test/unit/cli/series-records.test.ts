@@ -44,7 +44,11 @@ describe('the records of a series', () => {
       const text = await textOf(path('papers.html'))
       assert.match(text, /Votes with a result: \d of 4/)
       assert.match(text, /Replacement of a voter’s code.*Signed by: registrar 1.*stood still/s)
-      assert.match(text, new RegExp(`registrars cancelled.*copy is the election ${COPY}.*Corrected`, 's'))
+      assert.match(
+        text,
+        new RegExp(`Corrected.*Referendum.*registrars cancelled.*copy is the election ${COPY}`, 's'),
+      )
+      assert.equal(text.match(/If only one person votes/g)?.length, 1)
       await run('records', uuids[1]!, '--html', path('one.html'), '--language', 'de')
       assert.match(await textOf(path('one.html')), /abgesagt.*Unterschrieben von.*Antrag auf eine Änderung/s)
     })

@@ -96,8 +96,14 @@ function standing(counted: number, electorates: number, { texts }: Words): strin
   return counted === electorates ? texts.poll.complete : texts.poll.partial({ counted, all: electorates })
 }
 
-/** Renders one electorate of a poll, or one member of a series. */
-export function partSection(content: ReportContent, figures: Figures, words: Words): Html {
+/** Says who can decrypt an election's ballots. */
+export function keyHoldersHtml({ chain }: ReportContent, words: Words): Html {
+  return html`${chain && custodyHtml(custodyOf(chain.records.read, chain.records.genesis), words.custody)}`
+}
+
+/** Renders one electorate of a poll, or one member of a series. Leaves out key holders that are `stated`. */
+export function partSection(content: ReportContent, figures: Figures, words: Words, stated?: Html): Html {
+  const holders = keyHoldersHtml(content, words)
   const { chain, board, problem } = content
   const hash = board?.facts.hash
   const isCorrected = chain?.records.read.record.course?.successor !== undefined
@@ -106,7 +112,7 @@ export function partSection(content: ReportContent, figures: Figures, words: Wor
     problem === undefined ? board && outcomeText(board.audit, words) : problemHtml(problem, words)
   return html`<p><strong>${chain && standingHtml(chain.records.read.record, words)}</strong> ${outcome}</p>
     ${isUnused ? undefined : figuresHtml(figures, [content], words)}
-    ${chain && custodyHtml(custodyOf(chain.records.read, chain.records.genesis), words.custody)}
+    ${holders.text === stated?.text ? undefined : holders}
     <table class="pairs hashes"><tbody>${pair(words.texts.rules.identifier, html`<code>${figures.uuid}</code>`)}
     ${hash && pair(words.texts.evidence.record, html`<code>${hash}</code>`)}</tbody></table>
     ${chain && changesHtml(chain.records, words)}`

@@ -10,7 +10,7 @@ import { proseHtml } from './drawing.ts'
 import { callsHtml, figuresOf, type ReportContent } from './figures.ts'
 import { overviewHtml, overviewPaper } from './overview.ts'
 import { reportFile } from './page.ts'
-import { partSection } from './poll-page.ts'
+import { keyHoldersHtml, partSection } from './poll-page.ts'
 import { placeAndTime } from './rules.ts'
 import { isolated, type Words } from './words.ts'
 
@@ -41,8 +41,13 @@ export function seriesPage(
     ...missing.map((name) => ({ name, state: words.results.series.missing })),
   ]
   const descriptions = new Set(current.map((member) => figuresOf(member, words).description))
-  const [shared = ''] = kind === 'papers' && descriptions.size === 1 ? descriptions : []
-  const figures = { name, description: shared }
+  const [description = ''] = kind === 'papers' && descriptions.size === 1 ? descriptions : []
+  const holders = current.map((member) => keyHoldersHtml(member, words))
+  const shared = {
+    description,
+    holders: holders.every(({ text }) => text === holders[0]!.text) ? holders[0] : undefined,
+  }
+  const figures = { name, description }
   const called = callsHtml(calls, words)
   return reportFile(
     {
@@ -56,6 +61,7 @@ export function seriesPage(
     },
     [
       papers.length === 0 ? undefined : overviewHtml(papers, words),
+      shared.holders,
       ...ordered.map((member) => memberSection(member, shared, words)),
       called && html`<section><h2>${texts.calls.title}</h2>${called}</section>`,
       html`<section><h2>${texts.evidence.how}</h2>
@@ -68,12 +74,18 @@ psephos records IDENTIFIER --html report.html --genesis genesis.json --peer ADDR
   )
 }
 
-function memberSection(member: Member, sharedDescription: string, words: Words): Html {
+/** The parts that all members share, and that the first page states once. */
+interface SharedParts {
+  readonly description: string
+  readonly holders: Html | undefined
+}
+
+function memberSection(member: Member, shared: SharedParts, words: Words): Html {
   const { chain } = member
   const figures = figuresOf(member, words)
-  const description = figures.description === sharedDescription ? undefined : proseHtml(figures.description)
+  const description = figures.description === shared.description ? undefined : proseHtml(figures.description)
   const content = isRoster(chain.records.read.record)
     ? changesHtml(chain.records, words)
-    : html`${placeAndTime(chain, words)}${partSection(member, figures, words)}`
+    : html`${placeAndTime(chain, words)}${partSection(member, figures, words, shared.holders)}`
   return html`<section><h2>${userText(figures.name)}</h2>${description}${content}</section>`
 }

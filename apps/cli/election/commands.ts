@@ -99,6 +99,10 @@ function defineEnding(election: Command): void {
   signing('release')
     .description('check the numbers of ballots and voters of a closed election, and let its count begin')
     .option('--reason <text>', 'a public remark')
+    .option(
+      '--register <file...>',
+      'after a ballot paper was corrected: registers.zip and the register of the copy, to find revoked codes that have voted there',
+    )
     .explain(RELEASE_HELP)
     .examples('psephos election release UUID --key ./town/registrar-1.key --home ./town/node-1')
     .runs(async () => (await import('./ending.ts')).runRelease)

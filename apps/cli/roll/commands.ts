@@ -169,6 +169,7 @@ voter's credential, and whether a ballot was cast with it.`)
     .description('write who has voted, and whether on paper, where the law asks for such a list')
     .argument('<uuid>')
     .requiredOption('--register <file>', 'who has which credential: register.csv, or the entries of voters')
+    .option('--other-registers <file...>', 'the register.csv of each corrected ballot paper')
     .requiredOption('--out <file>', 'the new list, which must end in .csv or .xlsx')
     .option('--key <file>', "a registrar's private key, to check that the roll was signed with this register")
     .option(

@@ -1,9 +1,4 @@
-/**
- * `psephos roll voted`: writes a list of who has voted, and whether they voted on paper.
- *
- * Once a ballot paper of a series is corrected, the command needs each paper's own uuid and register. It
- * names added voters only if `register-added.json` has been copied beside the corrected paper's register.
- */
+/** `psephos roll voted`: writes a list of who has voted, and whether they voted on paper. */
 
 import { warn } from '../../office/message.ts'
 import type { NetworkOptions } from '../../office/network.ts'

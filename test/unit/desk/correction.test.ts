@@ -14,7 +14,7 @@ import {
   PASSPHRASE as passphrase,
   type Reply,
 } from '../../support/desk/desk.ts'
-import { DRAFT, dayIn, formFields } from '../../support/desk/desk-drafts.ts'
+import { aDraftAtTheDesk, DRAFT, dayIn, formFields } from '../../support/desk/desk-drafts.ts'
 import { visibleHtml } from '../../support/desk/page-rules.ts'
 import { bringList, SECOND } from '../../support/desk/registrar.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
@@ -199,6 +199,24 @@ describe('a correction', () => {
       )
       assert.doesNotMatch(words(await pat.open('elections')), /Correction/)
     }, TERMS))
+
+  it('of a plain election takes one signature if one registrar is enough, and keeps its first id', () =>
+    atADesk(
+      async (scene) => {
+        const { browser, chain } = scene
+        extend(chain, [], Date.now())
+        const election = await aDraftAtTheDesk(browser)
+        await bringList(browser, election, WARD_LIST)
+        for (const page of ['publish', 'codes']) await browser.send(page, { election, passphrase })
+        const pat = await sit(scene, election)
+        assert.equal((await pat.sign(await mend(pat))).page, `election?election=${election}`)
+        const { draft, roll } = copiesOn(scene)[0]!
+        assert.ok(roll)
+        assert.equal((await pat.open(`letters?election=${election}`)).page, `letters?election=${draft.uuid}`)
+        assert.doesNotMatch((await pat.open('elections')).text, new RegExp(`Cancelled|${draft.uuid}`))
+      },
+      { registrars: 1 },
+    ))
 
   it('proposes a new opening only if the old one is out of reach', () => {
     const draft = { ...DRAFT, timeZone: 'UTC', opensAt: '2027-05-02 08:00', closesAt: '2027-05-02 18:00' }

@@ -113,6 +113,7 @@ describe('a meeting at the desk', () => {
       await word('Raise the dues?')
       for (const registrar of [1, 2, 1] as const) await act(registrar, 'open', 1)
       assert.equal(vote(1, 0), true)
+      assert.doesNotMatch((await browser.open('elections')).text, /In preparation/)
       await run('change', 'cancel', id, '--reason', 'Fire', '--key', path('registrar 1.key'), '--yes')
       const preview = await browser.send('change', { election: roster, act: 'cancel', reason: 'Fire' })
       await browser.send('change', { ...formFields(preview.text), does: 'sign', passphrase: PASSPHRASE })

@@ -126,6 +126,8 @@ describe('the tasks of an election', () => {
       'put-away: blocked not-declared',
     ])
     agreeOn(chain, DRAFT.uuid, declaring())
+    const paper = { step: undefined, atRisk: 0, deadline: undefined, waiting: 1, sent: 0, isChecked: false }
+    assert.equal(dueTasks(aSituation(chain, { ...made, paper }))[0]?.id, 'declaration')
     assert.equal(lineOf(aSituation(chain, made), 'result'), 'result: todo')
     assert.equal(lineOf(aSituation(chain, { ...made, isRecounted: true }), 'result'), 'result: done')
     assert.equal(lineOf(aSituation(chain, made), 'put-away'), 'put-away: todo')

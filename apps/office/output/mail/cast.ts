@@ -70,6 +70,7 @@ export async function writeCastList(
   uuid: string,
   {
     register,
+    otherRegisters,
     addresses,
     addressesMapping,
     out,
@@ -86,7 +87,7 @@ export async function writeCastList(
     )
   const list = await readPeople(addresses, [register].flat(), addressesMapping)
   const find = finderOf(list.voters)
-  const people = await readParticipation(client, uuid, register, reporter)
+  const people = await readParticipation(client, uuid, register, reporter, otherRegisters)
   const recipients = people.map((person): Recipient => {
     const { name, id = '', email = '' } = find(person) ?? { ...person, email: '' }
     const address = addressIn(email)

@@ -14,6 +14,8 @@ import { type Participant, readParticipation } from './participation.ts'
 export interface AttendanceOptions {
   /** The path of the register, which says which voter has which credential. */
   readonly register: string
+  /** The paths of the registers of corrected ballot papers. */
+  readonly otherRegisters?: readonly string[]
   /** The path of the new list. It must end in .csv or .xlsx. */
   readonly out: string
 }
@@ -47,12 +49,12 @@ export interface Attendance {
 export async function writeAttendance(
   client: Client,
   uuid: string,
-  { register, out }: AttendanceOptions,
+  { register, otherRegisters, out }: AttendanceOptions,
   reporter: Reporter,
 ): Promise<Attendance> {
   tableFormatOf(out)
   await requireFree(out)
-  return saveAttendance(out, await readParticipation(client, uuid, register, reporter))
+  return saveAttendance(out, await readParticipation(client, uuid, register, reporter, otherRegisters))
 }
 
 /** Like {@link writeAttendance}, for voters whose participation is known. */

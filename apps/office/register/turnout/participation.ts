@@ -40,13 +40,15 @@ export interface Participant extends Person {
 
 /**
  * Returns how each voter in a register has taken part so far, in register order. `register` is the path of
- * the register file. For several ballot papers, it can also be their `registers.zip`.
+ * the register file. For several ballot papers, it can also be their `registers.zip`, and `ofCopies` has the
+ * registers of corrected papers.
  */
 export async function readParticipation(
   client: Client,
   uuid: string,
   register: string,
   reporter: Reporter,
+  ofCopies: readonly string[] = [],
 ): Promise<readonly Participant[]> {
   if (!isSeriesId(uuid)) {
     const box = await votesIn(client, uuid, reporter)
@@ -55,7 +57,7 @@ export async function readParticipation(
   }
   const isPacked = register.endsWith('.zip')
   const packed = isPacked ? register : join(dirname(register), REGISTERS_FILE)
-  return withPapersRegisters(client, uuid, [packed], async (registers) =>
+  return withPapersRegisters(client, uuid, [packed, ...ofCopies], async (registers) =>
     participationOnPapers(
       client,
       registers,

@@ -29,7 +29,6 @@ import {
   aChain,
   anOpenElection,
   aPreparation,
-  aRequestSignature,
   aRoll,
   beleniosOf,
   cast,
@@ -655,10 +654,13 @@ describe('a code that was replaced after the codes of a corrected ballot paper w
       const preview = await browser.open(`release?election=${id}`)
       assert.match(preview.text, /Cy.*revoked on another ballot paper/s)
       assert.match((await browser.sign(preview)).text, /You have signed/)
-      const { act, reason, expiresAt } = recordOf(chain, copy).requests!.waiting[0]!
-      extend(chain, [
-        aRequestSignature(chain, 'registrar 2', { parts: [{ uuid: copy, act }], reason, expiresAt }),
-      ])
+      const [packed, own] = [
+        plainCodes(folder, id, 'registers.zip'),
+        plainCodes(folder, copy, 'register.csv'),
+      ]
+      const files = ['--register', packed, '--other-registers', own, '--out', `${folder}-voted.csv`]
+      assert.match(succeeded(await scene.as('', 'roll', 'voted', id, ...files)), /1 of 5 voters/)
+      succeeded(await scene.as('registrar 2', 'election', 'release', id, '--yes', '--register', packed, own))
       assert.equal(recordOf(chain, copy).voted, 0)
       assert.match(await see(scene, 'release', id), /Electronic ballots that count/)
     }))

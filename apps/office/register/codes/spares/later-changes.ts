@@ -120,6 +120,16 @@ export interface MissedRevocation {
   readonly reason: string
 }
 
+/** Whether a ballot paper has revoked a code since the copy of another was drafted. Only registers show whose. */
+export function mayMissRevocations(papers: readonly ElectionRecord[]): boolean {
+  return papers.filter(isCopy).some((copy) =>
+    papers
+      .filter((paper) => paper !== copy)
+      .flatMap(madeChanges)
+      .some(({ time, request }) => 'credential' in request.change && time >= draftedAt(copy)),
+  )
+}
+
 /** Finds the revocations that came too late for the codes of a closed copy, and were not repeated there. */
 export async function missedRevocations(
   client: Pick<Client, 'voter'>,

@@ -55,8 +55,11 @@ function edit({ tasks, send }: Sitting): Promise<Reply> {
 }
 
 async function mend(clerk: Sitting, more = {}): Promise<Reply> {
+  const { text } = await edit(clerk)
+  const ticks = [...text.matchAll(/name="([^"]+)" value="([^"]*)" checked/g)].map((found) => found.slice(1))
   return clerk.send('draft', {
-    ...formFields((await edit(clerk)).text),
+    ...formFields(text),
+    ...Object.fromEntries(ticks),
     'answer-1-1': 'Aye',
     ...more,
     does: 'check',
@@ -190,7 +193,7 @@ describe('a correction', () => {
     withPapers(async (scene) => {
       await bringList(scene.browser, scene.id, WARD_LIST)
       const pat = await sit(scene, scene.id)
-      const review = await mend(pat, { lists: 'papers' })
+      const review = await mend(pat)
       assert.match(words(review), /original: 1 Mayor: Question 1 Yes Aye /)
       await pat.sign(review)
       assert.deepEqual(

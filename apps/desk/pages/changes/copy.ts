@@ -135,7 +135,7 @@ async function officersOf(request: PageRequest, record: ElectionRecord): Promise
 }
 
 /** Draws a button that opens an election's ballot for editing. */
-export function editForm(uuid: string, submit: Html): Html {
+export function editForm(uuid: string, submit: Content): Html {
   return electionForm('copy', uuid, [newId('copy'), hidden('step', 'ballot'), submit])
 }
 

@@ -1,13 +1,13 @@
 /** Draws the tasks that need action now: what must happen, who must act, by when, and one button. */
 import { changeText, courseLines, withdrawalLines } from '../../../../client/changes/index.ts'
-import { closingOf, isVoid, openingOf } from '../../../../core/ledger/index.ts'
+import { applies, closingOf, isVoid, openingOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, type Part, userText } from '../../../office/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
 import type { SignatureRequest } from '../../../office/reading/chain/requests.ts'
 import { publicText, votersTexts } from '../../languages.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { correctionStage } from '../../model/tasks/correction.ts'
+import { type Correction, correctionStage } from '../../model/tasks/correction.ts'
 import type { Task } from '../../model/tasks/index.ts'
 import { groupOf } from '../../model/tasks/requests.ts'
 import { hasOwnKey } from '../../model/tasks/task.ts'
@@ -25,7 +25,7 @@ import {
   list,
   paragraph,
 } from '../frame/components.ts'
-import { button, electionForm, hidden, readyText } from '../frame/fields.ts'
+import { button, checkbox, electionForm, hidden, readyText } from '../frame/fields.ts'
 import { formatOf } from '../frame/format.ts'
 import type { PageRequest } from '../page.ts'
 import { linkTo } from '../page.ts'
@@ -52,7 +52,10 @@ export async function dueHtml(
       const label = task === next ? html`${t.next}: ${name}` : name
       const onward =
         correction && !address
-          ? editForm(correction.original.draft.uuid, actions(button(label, undefined, kind)))
+          ? editForm(correction.original.draft.uuid, [
+              trusteesField(texts, correction),
+              actions(button(label, undefined, kind)),
+            ])
           : paragraph(linkButton(address!, label, kind))
       return [subject && lead(subject), stage, onward, deadline]
     }
@@ -80,6 +83,13 @@ export function taskName(
 ): Part {
   const name = texts.elections.tasks[id]
   return reissued.includes(election) ? html`${name}: ${userText(election.name)}` : name
+}
+
+/** A copy can have lapsed because a trustee is gone. */
+function trusteesField(texts: Texts, { hasLapsed, original }: Correction): Content {
+  return (
+    hasLapsed && applies('pollCopies', original) && checkbox('trustees', texts.successor.otherTrustees, false)
+  )
 }
 
 /** Draws the ways to give up a correction. */

@@ -123,7 +123,8 @@ async function screenOf(request: PageRequest, vote: DeskVote<DeskElection>): Pro
   )
   const changes = linkTo('changes', { election: uuid })
   const evidence = link(linkTo('enrolment', { election: uuid }), texts.enrolment.bringTitle)
-  const rowOf = (task: VoteTask<DeskElection>): Html => row(request, vote, task)
+  const rowOf = (task: VoteTask<DeskElection>): Html =>
+    row(request, vote, task, others.find(({ obstacle }) => obstacle === task.obstacle) === task)
   const parts = (['before', 'during', 'after'] as const).map((part) => {
     const own = others.filter((task) => task.part === part && !finished.includes(task))
     return own.length > 0 && [heading(t.parts[part]), list(own.map(rowOf), 'tasks')]
@@ -137,10 +138,10 @@ async function screenOf(request: PageRequest, vote: DeskVote<DeskElection>): Pro
       first,
       outdatedListHtml(texts, election),
       record && (await courseHtml(request, record)),
+      papers,
       parts,
       finished.length > 0 && details(t.finished, list(finished.map(rowOf), 'tasks')),
       mayLogIn(situation) && details(texts.draft.more, paragraph(evidence)),
-      papers,
       situation.files.voters !== undefined && tableLinks(texts, uuid),
       record &&
         (isChangeable(record, now) || madeChanges(record).length > 0) &&
@@ -181,7 +182,12 @@ async function firstHtml(
   )
 }
 
-function row(request: PageRequest, vote: DeskVote, task: VoteTask<DeskElection>): Html {
+function row(
+  request: PageRequest,
+  vote: DeskVote,
+  task: VoteTask<DeskElection>,
+  isObstacleNew: boolean,
+): Html {
   const { texts } = request
   const t = texts.elections
   const { state, obstacle, isOptional, election } = task
@@ -191,7 +197,7 @@ function row(request: PageRequest, vote: DeskVote, task: VoteTask<DeskElection>)
   const name = html`<span>${taskName(texts, vote, task)}</span> <span class="state state-${look}">${text}</span>`
   return stack([
     address ? link(address, name) : paragraph(name),
-    obstacle && remark(t.obstacles[obstacle]),
+    obstacle && isObstacleNew && remark(t.obstacles[obstacle]),
     state !== 'blocked' && deadlineHtml(texts, election.situation, task),
     awaitedHtml(request, election, task),
   ])

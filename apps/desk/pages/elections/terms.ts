@@ -19,7 +19,6 @@ import { isShortElection } from '../../../office/plans/drafts/terms.ts'
 import type { Look } from '../appearance/shown.ts'
 import { type DraftWords, questionsHtml, titleHtml } from '../draft/preview.ts'
 import {
-  block,
   type Content,
   type Fact,
   facts,
@@ -62,7 +61,7 @@ export function ballotsHtml(words: DraftWords, ballots: readonly ShownBallot[], 
     isHeadShared && titleOf(first, series.name),
     translationsHtml(texts, translations[0]!.filter(isShared)),
     ballots.map((one, i) =>
-      block({ class: 'paper' }, [
+      stack([
         isHeadShared ? heading(userText(one.election.draft.name)) : titleOf(one),
         paragraph(html`${texts.papers.audience}: <strong>${audienceHtml(texts, series, i)}</strong>`),
         questionsOf(one),

@@ -6,6 +6,7 @@ import { type Html, html, type Part, userText } from '../../../office/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
 import type { SignatureRequest } from '../../../office/reading/chain/requests.ts'
 import { publicText, votersTexts } from '../../languages.ts'
+import { decisionsOf } from '../../model/ending.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { type Correction, correctionStage } from '../../model/tasks/correction.ts'
 import type { Task } from '../../model/tasks/index.ts'
@@ -53,7 +54,7 @@ export async function dueHtml(
       const onward =
         correction && !address
           ? editForm(correction.original.draft.uuid, [
-              trusteesField(texts, correction),
+              await trusteesField(request, correction),
               actions(button(label, undefined, kind)),
             ])
           : paragraph(linkButton(address!, label, kind))
@@ -86,10 +87,9 @@ export function taskName(
 }
 
 /** A copy can have lapsed because a trustee is gone. */
-function trusteesField(texts: Texts, { hasLapsed, original }: Correction): Content {
-  return (
-    hasLapsed && applies('pollCopies', original) && checkbox('trustees', texts.successor.otherTrustees, false)
-  )
+async function trusteesField({ texts, network }: PageRequest, { hasLapsed }: Correction): Promise<Content> {
+  const mayChange = hasLapsed && applies('pollCopies', (await decisionsOf(network!))?.version ?? 0)
+  return mayChange && checkbox('trustees', texts.successor.otherTrustees, false)
 }
 
 /** Draws the ways to give up a correction. */

@@ -194,7 +194,8 @@ function row(
   const address = addressOf(election, task)
   const isOffered = isOptional === true && state === 'todo'
   const [look, text] = isOffered ? ['optional', t.optional] : [state, t.states[state]]
-  const name = html`<span>${taskName(texts, vote, task)}</span> <span class="state state-${look}">${text}</span>`
+  const label = taskName(texts, vote, task)
+  const name = html`<span>${label}</span> <span class="state state-${look}">${text}</span>`
   return stack([
     address ? link(address, name) : paragraph(name),
     obstacle && isObstacleNew && remark(t.obstacles[obstacle]),

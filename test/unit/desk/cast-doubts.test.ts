@@ -1,10 +1,11 @@
 /** What the page of the declaration says about the e-mail that a ballot counts in a voter's name. */
 import { strict as assert } from 'node:assert'
+import { writeFile } from 'node:fs/promises'
 import { keepRegister } from '../../../apps/desk/model/voters/kept-register.ts'
 import { ElectionFolder, keptPath } from '../../../apps/desk/store/election.ts'
 import { DeskFolder } from '../../../apps/desk/store/folder.ts'
 import { bookOf, serverFile } from '../../../apps/desk/store/mail.ts'
-import { makePrivateDirectory, replaceFile } from '../../../apps/office/files.ts'
+import { makePrivateDirectory } from '../../../apps/office/files.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { atADesk, type Browser, PASSPHRASE } from '../../support/desk/desk.ts'
 import { soon, voted } from '../../support/desk/ending.ts'
@@ -82,7 +83,7 @@ describe('the doubt about the e-mail that a ballot counts', () => {
   it('does not stop the declaration if the register or the settings of the mail server are damaged', () =>
     withCountedPoll(async ({ desk, wards, doubt }) => {
       for (const file of [wards[0]!.register, serverFile(desk).path]) {
-        await replaceFile(file, '[')
+        await writeFile(file, '[')
         assert.match(await doubt(), /^cast-unsent/, file)
       }
     }))

@@ -24,8 +24,9 @@ export const passRegister: Rule = ({ files }) =>
   files.safekeeping?.register === 'held' ? { ...todo('register'), isOptional: true } : undefined
 
 /** It is due only when the count begins, because a correction without the codes needs new letters. */
-export const deleteCodes: Rule = ({ files: { safekeeping } }) => {
+export const deleteCodes: Rule = ({ files: { safekeeping, isPrinted, mails } }) => {
   if (safekeeping === undefined || safekeeping.codes === 'none') return undefined
   if (safekeeping.codes === 'deleted') return done('delete-codes')
+  if (safekeeping.areCodesNeeded && !isPrinted && !mails?.hasReplacedLetters) return undefined
   return { ...todo('delete-codes'), isOptional: safekeeping.areCodesNeeded }
 }

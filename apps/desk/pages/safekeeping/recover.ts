@@ -59,6 +59,7 @@ function screenOf({ texts }: PageRequest, errors: FieldErrors = {}, form?: Form)
     errors,
     body: [
       paragraph(restore.story),
+      paragraph(restore.newer),
       fileForm('recover', [
         field({ name: 'file', label: restore.file, type: 'file' }, errors),
         field(
@@ -67,7 +68,6 @@ function screenOf({ texts }: PageRequest, errors: FieldErrors = {}, form?: Form)
         ),
         field({ name: 'passphrase', label: texts.passphrase, type: 'password' }, errors),
         field({ name: 'id', label: texts.network.id, hint: t.idHint, ...id }, errors),
-        paragraph(restore.newer),
         actions(button(restore.take)),
       ]),
     ],

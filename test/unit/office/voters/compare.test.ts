@@ -149,8 +149,11 @@ describe('the comparison of people: the desk of a second registrar', () => {
 
       const folder = join(scene.folder, 'elections', election)
       const kept = (await readdir(folder)).filter((name) => name.startsWith('register'))
-      assert.equal(kept.length, 1)
-      assert.deepEqual(await PLACES.register.find(folder), [join(folder, kept[0]!)])
+      assert.equal(kept.length, 3, "the own register, and the maker's two files")
+      assert.deepEqual(
+        await PLACES.register.find(folder),
+        kept.map((name) => join(folder, name)),
+      )
     }, SECOND))
 
   it("marks another registrar's names as not checked if it has no register, and asks", () =>

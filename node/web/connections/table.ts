@@ -10,6 +10,9 @@
  * 3. If too many requests run in parallel, the host that has most of them loses its busiest connection.
  *
  * No rule closes a connection on which the node works on a ballot.
+ *
+ * Remaining risks (docs/security/risks.md):
+ * - Clients that keep all 8,192 connections busy make a node with TLS use about 800 MB more memory.
  */
 import type { Socket } from 'node:net'
 import { hostOfIp } from '../../../network/index.ts'

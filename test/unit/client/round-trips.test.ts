@@ -112,7 +112,8 @@ describe('a voter who is far from all peers', () => {
 
   it('does not poll while the ballot waits', async () => {
     const { ms, protocols } = await vote({ finalAfterMs: 15_000 })
-    assert.deepEqual(protocols.slice(3), ['cast', 'cast', 'cast'])
+    // One request reaches the end of its hold, and is renewed.
+    assert.deepEqual(protocols.slice(3), ['cast', 'cast', 'cast', 'cast'])
     assert.ok(ms <= 15_320, `${ms} ms`)
   })
 })

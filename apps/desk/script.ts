@@ -70,8 +70,12 @@ const TYPING_MS = 500
  */
 for (const form of document.querySelectorAll<HTMLFormElement>('form[data-saves]')) {
   const shown = document.getElementById(form.dataset.saves ?? '')
+  // Only a button sends a file or a pasted list.
+  const hasUpload = (): boolean =>
+    [...form.querySelectorAll<HTMLInputElement>('[type=file], #pasted')].some(({ value }) => value !== '')
   const show = (isSaved: boolean): void => {
-    if (shown !== null) shown.textContent = (isSaved ? shown.dataset.saved : shown.dataset.unsaved) ?? ''
+    if (shown === null) return
+    shown.textContent = hasUpload() ? '' : ((isSaved ? shown.dataset.saved : shown.dataset.unsaved) ?? '')
   }
   const saves = new Turns()
   const save = async (): Promise<boolean> => {
@@ -107,7 +111,8 @@ for (const form of document.querySelectorAll<HTMLFormElement>('form[data-saves]'
       if (!isEdited && !hasChanges(form)) return
       event.preventDefault()
       clearTimeout(typing)
-      const leave = (isSaved: boolean): void => (isSaved ? location.assign(step.href) : form.requestSubmit())
+      const leave = (isSaved: boolean): void =>
+        isSaved && !hasUpload() ? location.assign(step.href) : form.requestSubmit()
       saves.take(save).then(leave, () => show(false))
     })
   followForm(form)

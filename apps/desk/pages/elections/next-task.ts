@@ -12,7 +12,10 @@ import { addressOf } from './task-parts.ts'
 
 const isFollowUp = ({ request }: VoteTask): boolean => request?.missing === 0
 
-/** Puts the next task above a page, unless the clerk does that task there, or the page asks for a signature. */
+/** A field, a main button or an error of the page itself. The next task then stands below the page. */
+const OWN_WORK = /<label class="field"|<button type="submit"(?![^>]* class=)|class="(?:button|mistakes)"/
+
+/** Adds the next task to a page, unless the clerk does that task there, or the page asks for a signature. */
 export function withNextTask(page: Page): Page {
   const show: Page['show'] = async (request) => {
     const screen = await page.show(request)
@@ -34,7 +37,7 @@ export function withNextTask(page: Page): Page {
     )
     if (next === undefined || (isHere(next) && !isFollowUp(next))) return screen
     const due = await dueHtml(inZone(request, vote.current.timeZone), vote, [next])
-    return { ...screen, body: [due, body] }
+    return { ...screen, body: OWN_WORK.test(body.text) ? [body, due] : [due, body] }
   }
   return { ...page, show }
 }

@@ -24,6 +24,7 @@ import { adoptIfFitting } from '../../model/voters/kept-register.ts'
 import { differencesOf, hasList, viewList } from '../../model/voters/list.ts'
 import { rememberColumns } from '../../model/voters/mapping.ts'
 import { offer } from '../../model/voters/offer.ts'
+import { wardColumns } from '../../model/voters/wards.ts'
 import { stepLink } from '../draft/steps.ts'
 import { type Action, electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
@@ -95,7 +96,12 @@ async function screenOf(
     if (scale !== undefined) return tooFineScreen(current, scale)
     const earlier =
       voters && (await hasList(folder, voters)) ? (await viewList(folder, voters)).list : undefined
-    const preview = understood(current, current.ready, earlier?.ok ? earlier.value : undefined)
+    const preview = understood(
+      current,
+      current.ready,
+      await wardHeadings(election, current.ready),
+      earlier?.ok ? earlier.value : undefined,
+    )
     return { title: t.isRight, errors, body: [preview, waysBack(current)] }
   }
   if (voters === undefined) return { title: t.title, errors, body: bringing(request, uuid, errors) }
@@ -160,11 +166,25 @@ function bringing({ texts }: PageRequest, uuid: string, errors: FieldErrors): Ht
   ])
 }
 
+/** Returns the columns that decide the ballot papers. Until a draft names one, a sole candidate counts. */
+async function wardHeadings({ papers, folder }: DeskElection, list: VoterList): Promise<readonly string[]> {
+  if (papers) return audienceColumns(papers.series)
+  const named = (await folder.draft.read()).paperHeads?.flatMap(({ column }) => column || [])
+  if (named?.length !== 0) return named ?? []
+  const candidates = wardColumns(list).map((one) => one.heading)
+  return candidates.length === 1 ? candidates : []
+}
+
 /** Maximum number of rows and of names that the page shows. */
 const ROWS_SHOWN = 6
 const NAMES_SHOWN = 8
 
-function understood({ request, election, digest }: Import, list: VoterList, earlier?: VoterList): Html {
+function understood(
+  { request, election, digest }: Import,
+  list: VoterList,
+  wards: readonly string[],
+  earlier?: VoterList,
+): Html {
   const { texts } = request
   const t = texts.voters
   const { voters, leftOut, layout, isWeighted, weightScale } = list
@@ -229,14 +249,8 @@ function understood({ request, election, digest }: Import, list: VoterList, earl
     firstRows(request, list),
     tableLinks(texts, election.uuid, list, true),
     foreignNames.length > 0 && paragraph(t.spelling({ names: formatOf(texts).names(foreignNames) })),
-    layout.headings.length > 1 && [heading(texts.columns.understood), meaningsHtml(texts, layout)],
-    panelOf([
-      ...new Set([
-        ...rowsTexts(texts, layout, audienceColumns(series)),
-        ...doubtTexts(texts, layout),
-        ...doubts,
-      ]),
-    ]),
+    layout.headings.length > 1 && [heading(texts.columns.understood), meaningsHtml(texts, layout, wards)],
+    panelOf([...new Set([...rowsTexts(texts, layout, wards), ...doubtTexts(texts, layout), ...doubts])]),
     allotment && allotmentHtml(texts, series, allotment),
     !allotment?.faults.length &&
       electionForm('voters', election.uuid, [

@@ -185,7 +185,7 @@ async function send(browser: Browser, fields: Readonly<Record<string, string>>):
 const VERSION_4 = { protocolVersion: 4 }
 
 describe('a registrar whose paper totals were overruled in protocol version 4', () => {
-  it('reads at the desk that other totals count, and signs again after typing again', () =>
+  it('reads at the desk that other totals count, and signs again after both people have typed again', () =>
     atADesk(async (scene) => {
       const { browser, chain } = scene
       overrule(scene)
@@ -194,6 +194,7 @@ describe('a registrar whose paper totals were overruled in protocol version 4', 
       await send(browser, { does: 'restart' })
       const typed = { does: 'type', ballots: '1', 'votes-1-1': '1', 'votes-1-2': '0' }
       assert.match(await send(browser, { ...typed, ballots: '5' }), /more ballots or votes than the list/)
+      await send(browser, typed)
       await send(browser, typed)
       assert.match(await send(browser, { does: 'sign', passphrase: PASSPHRASE }), /The registrars agree on/)
       assert.deepEqual(agreedTotals(recordOf(chain, election)), YES)

@@ -46,11 +46,12 @@ function meaningsIn({ headings, roles }: Layout, form?: Form): readonly (readonl
   )
 }
 
-/** Says in a line for each column how the desk reads it. */
-export function meaningsHtml(texts: Texts, layout: Layout): Html {
+/** Says in a line for each column how the desk reads it. `wards` are headings that decide the papers. */
+export function meaningsHtml(texts: Texts, layout: Layout, wards: readonly string[]): Html {
   const names = new Map(meaningOptions(texts).map(({ value, text }) => [value, text]))
   const rows = meaningsIn(layout).map((own, column): Fact => {
     const meanings = own.map((value) => names.get(value)!)
+    if (own.length === 0 && wards.includes(layout.headings[column]!)) meanings.push(names.get('papers')!)
     if (column === layout.columns.weight) meanings.push(texts.voters.votes)
     const heading = shortened(layout.headings[column]!) || columnLetter(column)
     return [userText(heading), meanings.length > 0 ? listed(meanings) : quiet(texts.columns.noMeaning)]

@@ -51,6 +51,8 @@ export const KEYS_OPEN_MS: number = 15 * 60_000
 export const UNLOCKED_MS: number = 4 * 3_600_000
 /** Maximum number of records in which the list of elections looks for requests. Each is one read. */
 export const REQUESTS_READ_MAX = 24
+/** The numbers of newest elections that "Show earlier elections" lists, click by click. */
+export const LIST_LENGTHS: readonly number[] = [50, 200, 800, Number.POSITIVE_INFINITY]
 /** Maximum number of voters on one page of their table. */
 export const TABLE_ROWS_MAX = 100
 /** Maximum number of rows at the top of a list that the desk offers as its heading. Titles take a few. */

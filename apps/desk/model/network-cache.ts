@@ -130,11 +130,15 @@ export class NetworkCache {
     return this.#isSilent ? this.#answeredAt : undefined
   }
 
-  elections(): Promise<Reading<readonly Listed[]>> {
-    return this.#read('elections', async (client) => {
-      const { elections, administrators, hasSafeguards } = await client.elections()
-      return elections.map((one, i) => ({ ...one, administrator: administrators[i]!, hasSafeguards }))
-    })
+  /** Lists the live and recent elections, and the `newest` ones however long ago they ended. */
+  async elections(newest = 1): Promise<Reading<readonly Listed[]> & { readonly omitted: number }> {
+    const { value: list, ...reading } = await this.#read(`elections ${newest}`, (client) =>
+      client.currentElections(newest),
+    )
+    if (list === undefined) return { ...reading, omitted: 0 }
+    const { elections, administrators, hasSafeguards, omitted } = list
+    const value = elections.map((one, i) => ({ ...one, administrator: administrators[i]!, hasSafeguards }))
+    return { ...reading, value, omitted }
   }
 
   election(uuid: string): Promise<Reading<CertifiedElection>> {
@@ -213,8 +217,10 @@ export class NetworkCache {
   /** Marks the cached answers about an election as outdated, so that the next read asks the network. */
   forget(uuid: string): void {
     // The uuids of a series' members begin with its id.
-    const records = [...this.#entries.keys()].filter((key) => key.startsWith(`election ${uuid}`))
-    for (const key of ['elections', ...records, `exchanges ${uuid}`, `meeting ${uuid}`]) {
+    const records = [...this.#entries.keys()].filter(
+      (key) => key.startsWith(`election ${uuid}`) || key.startsWith('elections '),
+    )
+    for (const key of [...records, `exchanges ${uuid}`, `meeting ${uuid}`]) {
       const { value, readAt } = this.#entries.get(key) ?? {}
       if (readAt !== undefined) this.#entries.set(key, { value, readAt, isOutdated: true })
     }

@@ -6,11 +6,12 @@ import {
   type ElectionRecord,
   type ElectionSummary,
   electorateUuid,
+  isPollId,
   MAX_ELECTORATES,
   pollIdIn,
   verifyPoll,
 } from '../../../core/ledger/index.ts'
-import type { NetworkCache } from './network-cache.ts'
+import type { Listed, NetworkCache } from './network-cache.ts'
 
 const READ_AT_ONCE = 8
 
@@ -31,7 +32,16 @@ const verdicts = new WeakMap<NetworkCache, Map<string, Verdict>>()
  */
 export async function membersOf(network: NetworkCache, id: string): Promise<readonly string[] | undefined> {
   const known = verdicts.get(network)?.get(id)?.members
-  return known ?? (await membersIn(network, id, uuidsOf((await network.elections()).value ?? [])))
+  return known ?? (await membersIn(network, id, uuidsOf(await listWithPoll(network, id))))
+}
+
+/** Returns a list that has the elections of a poll. Only an old poll needs the whole list. */
+export async function listWithPoll(network: NetworkCache, id: string): Promise<readonly Listed[]> {
+  const { value = [], omitted } = await network.elections()
+  const first = electorateUuid(id, 0)
+  const isOld =
+    omitted > 0 && isPollId(id) && !uuidsOf(value).has(first) && (await network.election(first)).value
+  return isOld ? ((await network.elections(Number.POSITIVE_INFINITY)).value ?? []) : value
 }
 
 /** Returns the uuids of those `elections` that belong to a verified poll. */

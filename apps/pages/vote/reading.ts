@@ -52,16 +52,19 @@ export async function loadScripts(
     if (election.provisions ?? election.corrects ?? election.series)
       visit.notices ??= await (await loadNotices()).loadNotices(visit, voter.methodOf)
   }
-  const addDigits = async (): Promise<void> => {
-    if (election.provisions?.returnCodes) visit.digits ??= await (await loadDigits()).loadDigits(visit)
-  }
-  await Promise.all([addNotices(), addDigits(), addCount(visit, [election])])
+  await Promise.all([addNotices(), addDigits(visit, [election]), addCount(visit, [election])])
   if (election.appearance !== undefined)
     visit.appearance ??= await (await loadAppearance()).loadAppearance(visit, voter)
   if (takesBallots(election) && needsPictures) visit.appearance?.preload(election)
   if (questions.every(({ kind }) => kind === undefined)) return election
   visit.kinds ??= await (await loadKinds()).openKinds(visit.addTexts, voter.methodOf)
   return Object.assign(election, { questions: questions.map(visit.kinds.allowed) })
+}
+
+/** Loads the script for check numbers, if one of these elections has them. */
+export async function addDigits(visit: Visit, elections: readonly Election[]): Promise<void> {
+  if (elections.some(({ provisions }) => provisions?.returnCodes))
+    visit.digits ??= await (await loadDigits()).loadDigits(visit)
 }
 
 /** Loads the script that describes a count, if one of these elections needs it. */

@@ -18,11 +18,12 @@ import {
 import { type Html, html, userText } from '../../../office/html.ts'
 import { nameOf } from '../../../office/names.ts'
 import { requestsOf } from '../../../office/reading/chain/requests.ts'
-import { REQUESTS_READ_MAX } from '../../limits.ts'
+import { LIST_LENGTHS, REQUESTS_READ_MAX } from '../../limits.ts'
 import { withCopiesInPlace } from '../../model/changes/listed.ts'
 import { publishedPoll } from '../../model/groups.ts'
 import { voteIdOf } from '../../model/members.ts'
 import type { Listed, NetworkCache } from '../../model/network-cache.ts'
+import { oldVotes } from '../../model/old-votes.ts'
 import { membersAmong } from '../../model/polls.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { isAdministratorOf, isCorrectable } from '../../model/tasks/correction.ts'
@@ -58,7 +59,10 @@ export const electionsPage: Page = {
   show: async (request) => {
     const { texts, network, folder, now } = request
     const t = texts.elections
-    const reading = await network!.elections()
+    const newest = LIST_LENGTHS.find((length) => String(length) === request.query.newest) ?? 1
+    const reading = await network!.elections(newest)
+    const more =
+      reading.omitted > 0 && LIST_LENGTHS.find((length) => length > Math.max(newest, reading.value!.length))
     const all = await withoutExchanges(network!, reading.value ?? [])
     const published = await withCopiesInPlace(network!, all)
     const known = new Set([...all, ...published].map(({ uuid }) => uuid))
@@ -67,7 +71,12 @@ export const electionsPage: Page = {
       network!,
       await withoutMotions(network!, entriesOf(published, await membersAmong(network!, published))),
     )
-    const drafts = await Promise.all(local.map((uuid) => draftRow(request, uuid)))
+    const old = reading.omitted > 0 ? await oldVotes(folder, network!, local, known) : []
+    const unfinished = old.map(({ id, name }) =>
+      name === undefined ? undefined : rowOf(id, name, t.tasks['put-away']),
+    )
+    const unsent = local.filter((uuid) => !old.some(({ id }) => id === uuid))
+    const drafts = await Promise.all(unsent.map((uuid) => draftRow(request, uuid)))
     const authors = await authorsOf(network!, published)
     const zones = await zonesOf(
       request,
@@ -81,10 +90,11 @@ export const electionsPage: Page = {
       [t.groups.open, rowsIn(takesBallots)],
       [t.groups.held, rowsIn(awaitsCount)],
       [t.groups.coming, [...drafts, ...rowsIn(isUpcoming)]],
-      [t.groups.over, rowsIn((one) => !isBeforeCount(one))],
+      [t.groups.over, [...rowsIn((one) => !isBeforeCount(one)).toReversed(), ...unfinished]],
     ]
     const due = await dueLists(folder, now)
-    const titleOf = (uuid: string): string => all.find((one) => one.uuid === uuid)?.name ?? t.unnamed
+    const titleOf = (uuid: string): string =>
+      (all.find((one) => one.uuid === uuid) ?? old.find(({ id }) => id === uuid))?.name ?? t.unnamed
     const reminders = [
       ...(await requestReminders(request, all)),
       ...due.map((uuid) =>
@@ -115,6 +125,7 @@ export const electionsPage: Page = {
         ),
         shown.length === 0 && reading.problem === undefined && paragraph(t.none),
         shown.map(([title, rows]) => stack([heading(title), list(rows, 'tasks')])),
+        typeof more === 'number' && paragraph(link(linkTo('elections', { newest: more }), t.earlier)),
       ],
     }
   },

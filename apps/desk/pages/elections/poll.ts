@@ -20,7 +20,7 @@ import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, userText } from '../../../office/html.ts'
 import { withCopiesInPlace } from '../../model/changes/listed.ts'
 import type { Listed } from '../../model/network-cache.ts'
-import { membersOf } from '../../model/polls.ts'
+import { listWithPoll, membersOf } from '../../model/polls.ts'
 import { voteTasks } from '../../model/tasks/vote.ts'
 import { loadVote } from '../../model/vote.ts'
 import { copyLink } from '../draft/links.ts'
@@ -107,7 +107,7 @@ export function statusText(texts: Texts, known: ElectionSummary | ElectionRecord
 /** Returns the page of a poll; undefined if the network has none with this id. */
 export async function pollScreen(request: PageRequest, id: string): Promise<Screen | undefined> {
   const { network } = request
-  const elections = await withCopiesInPlace(network!, (await network!.elections()).value ?? [])
+  const elections = await withCopiesInPlace(network!, await listWithPoll(network!, id))
   const members = new Set(await membersOf(network!, id))
   const entry = entriesOf(elections, members).find((one) => one.id === id && one.groups.length > 0)
   if (entry === undefined) return undefined

@@ -69,12 +69,12 @@ async function openForm(
 }
 
 /** Returns the forms whose ballots have not arrived. */
-export function openForms({ forms }: Turn): readonly PaperForm[] {
+export function remainingForms({ forms }: Turn): readonly PaperForm[] {
   return forms.filter(({ outcome }) => outcome?.kind !== 'arrived')
 }
 
 export function formOf(turn: Turn, uuid: string | undefined): PaperForm | undefined {
-  return openForms(turn).find(({ election }) => election.uuid === uuid)
+  return remainingForms(turn).find(({ election }) => election.uuid === uuid)
 }
 
 export function questionOf({ election }: PaperForm, place = 0): Step {
@@ -91,7 +91,7 @@ export function possibleStep({ visit, turn }: Way, step: Step): Step | undefined
   if (step.name !== 'question' && step.name !== 'check') return undefined
   if (turn === undefined || !visit.memory.isAdmitted) return { name: 'done' }
   if (step.name === 'question' && formOf(turn, step.paper) !== undefined) return step
-  for (const form of openForms(turn).filter(({ isSkipped }) => !isSkipped)) {
+  for (const form of remainingForms(turn).filter(({ isSkipped }) => !isSkipped)) {
     const open = firstUnfinished(form.election.questions, form.view.memory.choices)
     if (open !== -1) return questionOf(form, open)
   }

@@ -8,7 +8,7 @@ import { isDraft } from '../../../../core/ledger/record/status.ts'
 import { loadTexts, TEXTS } from '../../../locales/compiled/vote-series.ts'
 import type { Screen } from '../../parts/frame.ts'
 import { castNow } from '../casting.ts'
-import { addCount } from '../reading.ts'
+import { addCount, addDigits } from '../reading.ts'
 import { questionScreen } from '../screens/question.ts'
 import { emptyMemory, type Guide, type Say, type Step, type Visit } from '../visit.ts'
 import { fillIn, formOf, onPaper, possibleStep } from './forms.ts'
@@ -115,10 +115,8 @@ async function admit(way: Way, code: string, isGone: () => boolean): Promise<Say
   if (await sendStored(way, found?.papers.map(({ election }) => election.uuid) ?? []))
     found = await voter.papers(letter)
   const papers = found?.papers ?? []
-  await addCount(
-    visit,
-    papers.map(({ election }) => election),
-  )
+  const elections = papers.map(({ election }) => election)
+  await Promise.all([addCount(visit, elections), addDigits(visit, elections)])
   if (isGone()) return undefined
   for (const { status } of papers) visit.digits?.claim(status, owner)
   const turn: Turn = { ...newTurn(code), ...found, forms }

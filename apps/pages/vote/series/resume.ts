@@ -1,6 +1,6 @@
 /** Finishes a voter's ballot papers after a reload, and restores their overview. Needs no voting code. */
 import type { OwnPaper } from '../../../../client/pages.ts'
-import { addCount, findSent } from '../reading.ts'
+import { addCount, addDigits, findSent } from '../reading.ts'
 import type { Step } from '../visit.ts'
 import { newTurn, storedBallot, type Way } from './state.ts'
 
@@ -19,10 +19,8 @@ export async function resume(way: Way, step: Step): Promise<boolean> {
   const wasPending = await sendStored(way, uuids)
   if (visit.owner === undefined || !(wasPending || step.name === 'done')) return false
   const papers = await Promise.all(uuids.map((uuid) => storedPaper(way, uuid)))
-  await addCount(
-    visit,
-    papers.map(({ election }) => election),
-  )
+  const elections = papers.map(({ election }) => election)
+  await Promise.all([addCount(visit, elections), addDigits(visit, elections)])
   way.turn = { ...newTurn(undefined), papers, unready, isRestored: true }
   return true
 }

@@ -5,7 +5,7 @@ import { deviceTest, effectLines, reviewedChoices, secrecyLines } from '../scree
 import { custodyWarning, rulesAndSecurity, rulesOf } from '../screens/custody.ts'
 import { endsSoon } from '../screens/ending.ts'
 import { actions, paragraph } from '../screens/parts.ts'
-import { openForms, questionOf } from './forms.ts'
+import { questionOf, remainingForms } from './forms.ts'
 import { ofPaper, paperSection, sharedFirst, splitShared, translateAs } from './parts.ts'
 import { castForms } from './sending.ts'
 import { type PaperForm, storedBallot, type Turn, type Way } from './state.ts'
@@ -15,7 +15,7 @@ import { leave } from './steps.ts'
 export function reviewScreen(way: Way, turn: Turn): Screen {
   const { visit } = way
   const texts = way.texts()
-  const forms = openForms(turn)
+  const forms = remainingForms(turn)
   const filled = forms.filter(({ isSkipped }) => !isSkipped)
   const views = filled.map(({ view }) => view)
   const notes = splitShared(views.map((view) => [endsSoon(view), ...secrecyLines(view)]))

@@ -32,6 +32,9 @@ export {
   mayMakeCodes,
   mayReplaceRoll,
 } from './before.ts'
+
+import { isOwnKey } from './task.ts'
+
 export type { DeskFiles, Obstacle, Situation, Task, TaskId } from './task.ts'
 
 /** The tasks that interrupt the course of an election. */
@@ -75,7 +78,7 @@ export function tasksOf(situation: Situation): readonly Task[] {
 
 /**
  * Picks the tasks that need action now. Those that interrupt the election's course come first, by their
- * deadlines. Then come the follow-ups, the clerk's next step, and other signatures.
+ * deadlines. Then come the clerk's follow-ups, next step, and other signatures.
  */
 export function dueTasks(situation: Situation, tasks: readonly Task[] = tasksOf(situation)): readonly Task[] {
   const standsIn = situation.vacancies?.some((one) => awaitsAdministrator(one, situation.administrator))
@@ -91,10 +94,19 @@ export function dueTasks(situation: Situation, tasks: readonly Task[] = tasksOf(
     .sort((a, b) => timeOf(a) - timeOf(b))
   const aside = open.filter(({ id }) => SAFEKEEPING.includes(id))
   const others = open.filter((task) => ![...urgent, ...followUps, ...aside].includes(task))
+  // The publisher of the roll has the letters. Other desks only keep its follow-ups in sight.
+  const own = followUps.filter(({ request }) => isOwnKey(situation, request!.record.roll!.registrar))
   // The result is incomplete until the totals are signed, so no later step leads.
   const next = others.filter(({ id, state }) => state === 'todo' || id === 'totals').slice(0, 1)
   return [
-    ...new Set([...urgent, ...followUps, ...next, ...others.filter(({ request }) => request), ...aside]),
+    ...new Set([
+      ...urgent,
+      ...own,
+      ...next,
+      ...others.filter(({ request }) => request),
+      ...aside,
+      ...followUps,
+    ]),
   ]
 }
 

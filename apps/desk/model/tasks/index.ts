@@ -16,6 +16,7 @@ import { requestTasks } from './requests.ts'
 import { deleteCodes, passRegister, restore, SAFEKEEPING, saveCodes } from './safekeeping.ts'
 import {
   blocked,
+  isOwnKey,
   type Rule,
   requestsIn,
   type Situation,
@@ -32,9 +33,6 @@ export {
   mayMakeCodes,
   mayReplaceRoll,
 } from './before.ts'
-
-import { isOwnKey } from './task.ts'
-
 export type { DeskFiles, Obstacle, Situation, Task, TaskId } from './task.ts'
 
 /** The tasks that interrupt the course of an election. */

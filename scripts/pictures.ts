@@ -98,7 +98,7 @@ async function draw({
     context.strokeStyle = '#8a8f98'
     context.stroke(edge)
   }
-  return canvas.toDataURL('image/webp', 0.8)
+  return canvas.toDataURL('image/webp', 0.75)
 }
 
 async function save(name: string, picture: Buffer): Promise<void> {

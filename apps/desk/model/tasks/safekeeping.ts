@@ -11,7 +11,8 @@ export const SAFEKEEPING: readonly TaskId[] = ['restore', 'save-codes', 'delete-
 export const restore: Rule = onlyWithCodes((situation) => {
   const { register } = situation.files.safekeeping ?? {}
   if (!isRegistrar(situation) || (register !== 'lost' && register !== 'absent')) return undefined
-  const isNeeded = recordsOf(situation).some(isBeforeClosing) || situation.files.paper?.step !== undefined
+  // After the closing, each page that needs the register asks for it.
+  const isNeeded = recordsOf(situation).some(isBeforeClosing)
   return { ...todo('restore'), isOptional: register === 'absent' || !isNeeded }
 })
 

@@ -1,4 +1,4 @@
-/** `npm run reference`: writes the generated files of `docs/reference/`. */
+/** `npm run reference`: writes the generated files of `docs/reference/` and `docs/specification/`. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { ROOT } from './build/settings.ts'

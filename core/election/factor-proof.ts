@@ -1,6 +1,6 @@
 /**
  * Creates and verifies the factor proof: a single proof that all factors of a partial decryption are correct.
- * A factor is a ciphertext's alpha to the power of the trustee's private key. docs/specification/protocol.md
+ * A factor is a ciphertext's alpha to the power of the trustee's private key. docs/specification/counting.md
  * defines the proof's bytes.
  *
  * In Belenios' own proof (specification 4.20), the factor is not hashed into the challenge. A trustee can

@@ -1,7 +1,7 @@
 /**
  * Creates and verifies the seal of a register. A register is a list of public credentials with their owners.
  * Its seal is a single proof that the register's author knows the secrets of all these credentials. The proof
- * also binds each credential to its owner. docs/specification/protocol.md defines the seal's bytes.
+ * also binds each credential to its owner. docs/specification/rolls.md defines the seal's bytes.
  *
  * Each credential is multiplied by a weight, which is derived from a hash of all lines (it is not the voter's
  * weight). A Schnorr proof then shows that the author knows the secret behind the sum of these products.

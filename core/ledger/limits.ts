@@ -36,6 +36,7 @@ export const MAX_NAME_LENGTH = 64
 export const MAX_NAME_BYTES: number = 3 * MAX_NAME_LENGTH
 /** Maximum number of listening addresses of one validator: enough for a few interfaces and transports. */
 export const MAX_ADDRESSES = 16
+/** Maximum length of an address. */
 export const MAX_ADDRESS_LENGTH = 256
 /** Maximum value of a time parameter: one hour. Longer waits would make a network unusable. */
 export const MAX_PARAMETER_MS = 3_600_000
@@ -48,6 +49,7 @@ export const MAX_PARAMETER_MS = 3_600_000
  * validators.
  */
 export const MAX_MOTIONS_PER_VALIDATOR = 2
+/** Maximum number of open motions of all validators. */
 export const MAX_MOTIONS: number = MAX_MOTIONS_PER_VALIDATOR * MAX_VALIDATORS
 /**
  * Maximum size of an encoded measure, the change that a motion proposes. This is enough for one key for each
@@ -68,6 +70,7 @@ export const MAX_GOVERNANCE_BYTES: number = 1 << 20
 export const MAX_AMENDMENTS = 512
 /** Maximum number of amendments from protocol version 6 on: three a week for fifty years. */
 export const MAX_AMENDMENTS_EVER = 8192
+/** Maximum size of all encoded amendments. */
 export const MAX_AMENDMENTS_BYTES: number = MAX_AMENDMENTS_EVER * (MAX_MEASURE_BYTES + 17)
 /**
  * Maximum size of a proof of the governance state and the amendments, including its Merkle branch and the
@@ -112,6 +115,7 @@ export const MAX_UUID_LENGTH = 64
 export const MAX_TEXT_BYTES = 1024
 /** Maximum size of an election's description in UTF-8: a page of text. */
 export const MAX_DESCRIPTION_BYTES = 8192
+/** Maximum number of questions of one election. */
 export const MAX_QUESTIONS = 64
 /** Maximum number of answers to one question. The design calls for up to 50. */
 export const MAX_ANSWERS = 256
@@ -134,6 +138,7 @@ export const MAX_REGISTRARS = 32
  * validator.
  */
 export const TRUSTEES_DEPTH = 8
+/** Maximum number of trustees of one election, including mandatory ones. */
 export const MAX_TRUSTEES: number = 2 ** TRUSTEES_DEPTH
 /**
  * Maximum number of polynomial coefficients in one key ceremony (the threshold times the number of trustees).
@@ -143,6 +148,7 @@ export const MAX_TRUSTEES: number = 2 ** TRUSTEES_DEPTH
 export const MAX_COEFFICIENTS = 16_384
 /** Depth of the state's Merkle tree of elections, which holds all elections that a network ever has. */
 export const ELECTIONS_DEPTH = 20
+/** Maximum number of elections that a network ever has. */
 export const MAX_ELECTIONS: number = 2 ** ELECTIONS_DEPTH
 /**
  * Maximum number of live elections. An election is live until it is tallied or abandoned. Each block checks
@@ -235,6 +241,7 @@ export const FREE_ATTEMPTS = 3
 
 /** Depth of a roll's Merkle tree. The design asks for 1,000,000 voters. */
 export const ROLL_DEPTH = 20
+/** Maximum number of credentials on a roll. */
 export const MAX_VOTERS: number = 2 ** ROLL_DEPTH
 /**
  * Maximum total weight of a roll. To decrypt a result, validators must find a discrete logarithm of up to
@@ -248,9 +255,11 @@ export const MAX_TOTAL_WEIGHT: bigint = 2n ** 32n
  * fast arithmetic of `core/crypto/kernel`, and half a millisecond without it.
  */
 export const CHUNK_DEPTH = 9
+/** Number of entries in a full chunk. */
 export const CHUNK_ENTRIES: number = 2 ** CHUNK_DEPTH
 /** Depth of the upper part of a roll's Merkle tree, whose leaves are the roots of the chunks. */
 export const ROLL_CHUNKS_DEPTH: number = ROLL_DEPTH - CHUNK_DEPTH
+/** Maximum number of chunks of one roll. */
 export const MAX_ROLL_CHUNKS: number = 2 ** ROLL_CHUNKS_DEPTH
 /** Maximum number of times that a registrar replaces its roll. Each roll costs every node work and space. */
 export const MAX_ROLL_REPLACEMENTS = 8
@@ -302,8 +311,9 @@ export const MIN_BATCH_TICKETS = 20
  * exchange has at most one such batch. The limit is needed because the election's record holds these batches.
  */
 export const MAX_OPEN_BATCHES = 16
-/** Maximum sizes of a batch's shuffle and partial decryption; see core/election/mixnet/bytes.ts. */
+/** Maximum size of a batch's shuffle; see core/election/mixnet/bytes.ts. */
 export const MAX_TICKET_SHUFFLE_BYTES: number = 32 * (9 + 7 * MAX_BATCH_TICKETS)
+/** Maximum size of a batch's partial decryption. */
 export const MAX_TICKET_DECRYPTION_BYTES: number = 96 * MAX_BATCH_TICKETS
 
 /** Size of a pile's count. Each answer of the pile's question adds one byte. */
@@ -373,14 +383,16 @@ export const DEFAULT_COUNT_MS: number = 30 * 86_400_000
 export const GIVE_UP_MS = 86_400_000
 /** How long paper totals can change after the count began, if the registrars declare no result. */
 export const MAX_TOTALS_MS: number = 180 * 86_400_000
-/** Maximum number of faults or parts that the cause of an election's end lists, and its size as JSON. */
+/** Maximum number of faults or parts that the cause of an election's end lists. */
 export const MAX_CAUSE_PARTS = 8
+/** Maximum size of a cause as JSON. */
 export const MAX_CAUSE_BYTES = 8192
 
 // ---- boards -----------------------------------------------------------------------------------------------
 
 /** Depth of a board's Merkle tree. The tree has room for 500 ballots a second for 24 days. */
 export const BOARD_DEPTH = 30
+/** Maximum number of ballots on a board. */
 export const MAX_BALLOTS: number = 2 ** BOARD_DEPTH
 /**
  * Maximum number of ballots cast with one credential in one minute, by the blocks' timestamps. A voter who
@@ -405,12 +417,15 @@ export const MAX_TRANSACTION_BYTES = 262_144
 export const MAX_BALLOT_BYTES = 196_608
 /** Maximum size of a trustee's key with its proof, in compact form. */
 export const MAX_TRUSTEE_KEY_BYTES = 512
-/** Encoded sizes of a key ceremony's certificate, member key and complaint (core/election/ceremony). */
+/** Encoded size of a key ceremony's certificate (core/election/ceremony). */
 export const CERTIFICATE_BYTES = 128
+/** Encoded size of a member's key. */
 export const MEMBER_KEY_BYTES = 160
+/** Encoded size of a complaint. */
 export const COMPLAINT_BYTES = 96
 /** Size of a polynomial without its coefficients: two signatures. Each coefficient adds one point. */
 export const POLYNOMIAL_OVERHEAD_BYTES = 128
+/** Maximum size of a polynomial. */
 export const MAX_POLYNOMIAL_BYTES: number = POLYNOMIAL_OVERHEAD_BYTES + 32 * MAX_TRUSTEES
 /**
  * Maximum size of an encrypted share: two points, and a signed message of at most 419 bytes that contains a
@@ -429,14 +444,18 @@ export const MAX_DECRYPTION_BYTES = 65_536
  * and content; see consensus/README.md.
  */
 export const STATEMENT_BYTES = 114
+/** Size of a statement's domain tag. */
 export const STATEMENT_TAG_BYTES = 32
+/** Size of a statement's slot. */
 export const STATEMENT_SLOT_BYTES = 13
+/** Size of a statement's content. */
 export const STATEMENT_CONTENT_BYTES = 37
 /**
  * Size of evidence of equivocation: the validator's key, the slot, and the content and signature of two
  * statements. The resulting conviction has the key, the slot, a height and the evidence's transaction id.
  */
 export const EVIDENCE_BODY_BYTES: number = 32 + STATEMENT_SLOT_BYTES + 2 * (STATEMENT_CONTENT_BYTES + 64)
+/** Size of a conviction. */
 export const CONVICTION_BYTES: number = 32 + STATEMENT_SLOT_BYTES + 8 + 32
 /** Maximum size of a tally: two 32-byte points for each choice, plus the framing of the questions. */
 export const MAX_TALLY_BYTES = 65_536
@@ -469,8 +488,9 @@ export const MAX_ELECTION_PROOF_BYTES: number = MAX_RECORD_BYTES + MAX_CEREMONY_
  */
 export const MAX_SMALL_PROOF_BYTES = 65_536
 
-/** Bytes of a block besides its transactions: the header, and one offset for each transaction. */
+/** Bytes that a block reserves for its header. */
 export const BLOCK_OVERHEAD_BYTES = 256
+/** Size of a transaction's offset in a block. */
 export const TRANSACTION_OVERHEAD_BYTES = 4
 
 assert(

@@ -1,7 +1,7 @@
 /**
  * Says why an election has no result. From protocol version 5 on, the state stores a *cause*, which is a code
  * with values. Older elections store the cause's sentence, which the state root covers. So never reword
- * `SENTENCES`: existing blocks would become invalid. docs/specification/protocol.md lists them for other
+ * `SENTENCES`: existing blocks would become invalid. docs/specification/life.md lists them for other
  * implementations.
  */
 

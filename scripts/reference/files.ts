@@ -4,8 +4,10 @@ import { withCompiler } from './compiler.ts'
 import { draftSchema, draftsPage } from './drafts.ts'
 import { httpPage } from './http.ts'
 import { libraryPage } from './library.ts'
+import { limitsPage } from './limits.ts'
 import { metricsPage } from './metrics.ts'
 import { openApi } from './openapi.ts'
+import { refusalsPage } from './refusals.ts'
 import { nodeSchema, settingsPage } from './settings.ts'
 
 /** Returns the text of each generated file, by its path in the checkout. */
@@ -27,6 +29,8 @@ export async function referenceFiles(): Promise<ReadonlyMap<string, string>> {
     }),
   }
   return new Map(Object.entries(files).map(([name, text]) => [`docs/reference/${name}`, text]))
+    .set('docs/specification/limits.md', limitsPage())
+    .set('docs/specification/refusals.md', refusalsPage())
 }
 
 function json(value: object): string {

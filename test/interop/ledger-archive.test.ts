@@ -192,7 +192,7 @@ describe('an election that the ledger ran, before the official tool', () => {
     inToolDirectory((directory) => {
       const [before, after, last] = all.map((archive, i) => put(directory, `step${i}`, uuid, archive))
       assert.ok(directory.run(['election', 'verify-diff', '--dir1', after!, '--dir2', last!]).ok)
-      // The board was made anew: docs/specification/protocol.md says how to see that nothing else was left
+      // The board was made anew: docs/specification/paper.md says how to see that nothing else was left
       // out.
       assert.ok(!directory.run(['election', 'verify-diff', '--dir1', before!, '--dir2', last!]).ok)
     })

@@ -1,7 +1,7 @@
 /**
  * A second verifier: from the bytes of a genesis file to the certified result of one election.
  *
- * It was written from docs/specification/protocol.md and the text of the Belenios specification 3.1, without
+ * It was written from docs/specification and the text of the Belenios specification 3.1, without
  * the product's source, and imports only `@noble/*`. It shows that the page is enough for another
  * implementation. Change it only after the page, and from the page. It is slow, and has no limits on the size
  * of its input. Its lines about the record's annex, changes of plans, return codes and versions 5 and 6 are

@@ -13,7 +13,7 @@ import { ORDER } from '../../core/crypto/index.ts'
 import { type Ballot, decodeBallot, encodeBallot } from '../../core/election/index.ts'
 import { MAX_CHOICES, MAX_QUESTIONS, MAX_UUID_LENGTH } from '../../core/election/limits.ts'
 
-/** docs/specification/protocol.md's compact form, by the library alone. */
+/** docs/specification/transactions.md's compact form, by the library alone. */
 const PROOF = new ContainerType({ challenge: new UintBigintType(32), response: new UintBigintType(32) })
 const PAIR = new VectorCompositeType(PROOF, 2)
 const POINT = new ByteVectorType(32)

@@ -3,7 +3,7 @@
  * can no longer follow an existing network: mend the ledger, not the recording. `chains/record.ts` records a
  * new version.
  *
- * The lists here say what the chains must hold. They follow docs/specification/protocol.md, and not the
+ * The lists here say what the chains must hold. They follow docs/specification, and not the
  * ledger's tables.
  */
 import { strict as assert } from 'node:assert'

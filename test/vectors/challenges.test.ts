@@ -1,5 +1,5 @@
 /**
- * Every row of "Challenges, commitments and derived secrets" in docs/specification/protocol.md depends on each
+ * Every row of "Challenges, commitments and derived secrets" in docs/specification/hashes.md depends on each
  * input that it lists.
  */
 import { strict as assert } from 'node:assert'
@@ -13,9 +13,8 @@ const ROWS = { ...PROOFS, ...SECRETS, ...RETURN_CODES }
 
 /** The inputs of each row, as the page lists them. */
 function documented(): ReadonlyMap<string, readonly string[]> {
-  const page = readFileSync(new URL('../../docs/specification/protocol.md', import.meta.url), 'utf8')
-  const section = page.split(/^## /m).find((text) => text.startsWith('Challenges, commitments')) ?? ''
-  const rows = [...section.matchAll(/^\| (.+?) \| (.+?) \| /gm)].filter((cells) => cells[2] !== 'inputs')
+  const page = readFileSync(new URL('../../docs/specification/hashes.md', import.meta.url), 'utf8')
+  const rows = [...page.matchAll(/^\| (.+?) \| (.+?) \| /gm)].filter((cells) => cells[2] !== 'inputs')
   return new Map(rows.map((cells) => [cells[1]!, cells[2]!.split(', ')]))
 }
 

@@ -1,5 +1,5 @@
 /**
- * Pins the bytes of a factor proof and of its file, and follows docs/specification/protocol.md step by step
+ * Pins the bytes of a factor proof and of its file, and follows docs/specification/counting.md step by step
  * without the product's code.
  */
 import { strict as assert } from 'node:assert'
@@ -25,7 +25,7 @@ const pointOf = (hex: string): Point => ed25519.Point.fromBytes(Buffer.from(hex,
 const textOf = (point: Point): string => Buffer.from(point.toBytes()).reverse().toString('hex')
 
 describe('the vector of a factor proof', () => {
-  it('verifies by the steps of docs/specification/protocol.md', () => {
+  it('verifies by the steps of docs/specification/counting.md', () => {
     const head = `factors|${fingerprint}|${key}|${alphas.map((row) => row.length).join(',')}|`
     const digest = hashOf(
       Buffer.concat([Buffer.from(head), Buffer.from([...alphas, ...factors].flat().join(''), 'hex')]),

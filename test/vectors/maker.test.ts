@@ -1,5 +1,5 @@
 /**
- * The bytes of a signature that covers a register, written out as docs/specification/protocol.md states them.
+ * The bytes of a signature that covers a register, written out as docs/specification/rolls.md states them.
  */
 import { strict as assert } from 'node:assert'
 import { createHash } from 'node:crypto'

@@ -115,7 +115,7 @@ describe('the bytes of requests and endings', () => {
     assert.deepEqual(vectors, JSON.parse(readFileSync(FILE, 'utf8')))
   })
 
-  it('give the hashes that docs/specification/protocol.md describes', () => {
+  it('give the hashes that docs/specification/requests.md describes', () => {
     const hashOf = (tag: string, hex: string): string =>
       createHash('sha256').update(tag).update(hex, 'hex').digest('hex')
     const record = recordOf(all.declared, uuid)

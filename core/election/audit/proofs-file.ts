@@ -1,6 +1,6 @@
 /**
  * Reads and writes the file that proves the decryption factors correct (`factor-proof.ts`).
- * docs/specification/protocol.md defines its format. The file is stored next to an archive, because Belenios'
+ * docs/specification/counting.md defines its format. The file is stored next to an archive, because Belenios'
  * format has no place for these proofs.
  *
  * The file needs no signature, because each proof is verified against the archive. It has a checksum only so

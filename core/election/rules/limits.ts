@@ -18,8 +18,9 @@ export const MAX_SPARES = 2000
 export const MIN_EARLY_VOTERS = 3
 /** How long the count may wait for a reopening at most: a week. */
 export const MAX_REOPEN_MS: number = 7 * 86_400_000
-/** Shortest and longest time that a draft can give for the release, and for the count. */
+/** Shortest time that a draft can give for the release, and for the count. */
 export const MIN_WAIT_MS = 1000
+/** Maximum `releaseMs` and `countMs`. */
 export const MAX_WAIT_MS: number = 90 * 86_400_000
 /** Maximum number of ballot papers or motions in a series. A large university has about 100 papers. */
 export const MAX_SERIES = 128

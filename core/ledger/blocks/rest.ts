@@ -1,6 +1,6 @@
 /**
  * Decides how long the network may rest after a block, and how slow its heartbeat may be while it is awake
- * (docs/specification/protocol.md, "Rests"). The answers depend only on the state, so all validators can tell
+ * (docs/specification/blocks.md, "Rests"). The answers depend only on the state, so all validators can tell
  * a rest from a standstill. An earlier block is always valid.
  *
  * Remaining risks (docs/security/risks.md):

@@ -22,7 +22,7 @@ const BEFORE_COUNT: readonly ElectionStatus[] = ['draft', 'frozen', 'open', 'clo
 const COUNTING: readonly ElectionStatus[] = ['sorting', 'decrypting']
 
 /**
- * The statuses in which an election of protocol version 5 takes each act. docs/specification/protocol.md has
+ * The statuses in which an election of protocol version 5 takes each act. docs/specification/requests.md has
  * the same table.
  */
 export const ACT_STATUSES: Readonly<Record<Act['kind'], readonly ElectionStatus[]>> = {

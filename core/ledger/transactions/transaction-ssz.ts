@@ -8,7 +8,7 @@
  * - any other kind: a 64-byte signature, then the SSZ encoding of the body.
  *
  * The bytes that the author signs have a different layout: domain tag, network id, kind, SSZ encoding of the
- * body (T15). docs/specification/protocol.md describes both layouts, and test vectors pin them.
+ * body (T15). docs/specification/transactions.md describes both layouts, and test vectors pin them.
  *
  * Protocol version 4 adds fields to seven kinds. A transaction that has such a field is in its *longer form*,
  * and begins with a different byte. A transaction without such a field is encoded as in older versions.

@@ -292,7 +292,7 @@ export type TransactionKind = Transaction['kind']
 export type TransactionOf<K extends TransactionKind> = Extract<Transaction, { kind: K }>
 
 /**
- * The reasons why the ledger refuses a transaction. The list is complete; docs/specification/protocol.md
+ * The reasons why the ledger refuses a transaction. The list is complete; docs/specification/checks.md
  * explains each code.
  */
 export type RejectionCode =

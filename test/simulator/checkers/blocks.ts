@@ -1,6 +1,6 @@
 /**
  * Blocks and the transactions that a simulated network sees, read by code of its own. Source:
- * docs/specification/protocol.md. What cannot be read throws `Unreadable`.
+ * docs/specification/blocks.md. What cannot be read throws `Unreadable`.
  */
 import {
   byteListRoot,

@@ -1,6 +1,6 @@
 /**
  * What validators say on the chain to change who they are, read by code of its own. Source: "Governance" in
- * docs/specification/protocol.md. What cannot be read throws `Unreadable`.
+ * docs/specification/governance.md. What cannot be read throws `Unreadable`.
  */
 import { hex, Reader, sha256, Unreadable, variableList } from './ssz.ts'
 import { isSignatureOf } from './wire.ts'

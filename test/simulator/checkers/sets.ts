@@ -1,7 +1,7 @@
 /**
  * Who the validators of each height are, recounted from the blocks: motions, approvals and acceptances are
  * public, and so is who the validators were when the run began. Source: "Governance" in
- * docs/specification/protocol.md.
+ * docs/specification/governance.md.
  *
  * Each checker has a recount of its own and shows it every happening first. Validators are numbers, as in
  * `Facts`; their place in a set is the one under which they vote at its heights.

@@ -1,6 +1,6 @@
 /**
  * What validators say, read by code of its own: consensus statements, envelopes, certificates, evidence and
- * their signatures. Sources: "Encodings" in consensus/README.md, docs/specification/protocol.md. The tests
+ * their signatures. Sources: "Encodings" in consensus/README.md, docs/specification/wire.md. The tests
  * hold it against the product's encoders. What cannot be read throws `Unreadable`.
  */
 import { createPublicKey, type KeyObject, verify } from 'node:crypto'

@@ -1,5 +1,5 @@
 /**
- * The protocol version that introduced each kind of transaction, as docs/specification/protocol.md lists
+ * The protocol version that introduced each kind of transaction, as docs/specification/versions.md lists
  * them.
  */
 import type { TransactionKind } from '../../../core/ledger/index.ts'

@@ -1,5 +1,5 @@
 /**
- * The bytes of a ceremony, against schemas and hashes written again from docs/specification/protocol.md; and
+ * The bytes of a ceremony, against schemas and hashes written again from docs/specification; and
  * what a damaged image does.
  */
 import { strict as assert } from 'node:assert'
@@ -54,7 +54,7 @@ const [UINT8, UINT16, UINT64] = [1, 2, 8].map((bytes) => new UintNumberType(byte
 ]
 const optional = (bytes: number): ListCompositeType<ByteListType> =>
   new ListCompositeType(new ByteListType(bytes), 1)
-/** As docs/specification/protocol.md has it. */
+/** As docs/specification has it. */
 const SCHEMA = new ContainerType({
   attempt: UINT16,
   step: UINT8,
@@ -114,7 +114,7 @@ const MIXED: Ceremony = {
 }
 
 describe('the encoding of a ceremony', () => {
-  it('is the SSZ of the schema in docs/specification/protocol.md, and so is its root', () => {
+  it('is the SSZ of the schema in docs/specification, and so is its root', () => {
     const value = {
       attempt: 300,
       step: 2,

@@ -1,6 +1,6 @@
 /**
  * Offers every kind of transaction in every phase, under every protocol version. The table follows
- * docs/specification/protocol.md, and takes nothing from the ledger's own lists. ending/acts.test.ts has the
+ * docs/specification/life.md, and takes nothing from the ledger's own lists. ending/acts.test.ts has the
  * acts of a request.
  */
 import { strict as assert } from 'node:assert'

@@ -7,7 +7,7 @@ import { causeOf, cutReason, joinedNames, SENTENCES, wordsOf } from '../../../co
 import { LIFE } from '../../../core/ledger/state/life.ts'
 import { ROOT } from '../../support/source/source-files.ts'
 
-const PROTOCOL: string = readFileSync(join(ROOT, 'docs/specification/protocol.md'), 'utf8')
+const PROTOCOL: string = readFileSync(join(ROOT, 'docs/specification/life.md'), 'utf8')
 
 describe("an election's life", () => {
   it('has exactly the moves that the protocol draws', () => {

@@ -1,6 +1,6 @@
 /**
  * The points of a transaction and the places of an election, by the formulas of
- * docs/specification/protocol.md.
+ * docs/specification.
  */
 import { strict as assert } from 'node:assert'
 import { faultOfPlaces } from '../../../core/ledger/drafts/draft-places.ts'

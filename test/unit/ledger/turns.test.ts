@@ -1,6 +1,6 @@
 /**
  * Turns, pauses and announcements; see "Rankings and grades" and "Large counts" in
- * docs/specification/protocol.md.
+ * docs/specification/counting.md.
  */
 import { strict as assert } from 'node:assert'
 import { atPauseEnd, attemptsAfter, isPaused } from '../../../core/ledger/mixing/attempts.ts'

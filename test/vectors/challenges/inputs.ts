@@ -1,4 +1,4 @@
-/** The inputs of a row in the table of challenges and secrets (docs/specification/protocol.md). */
+/** The inputs of a row in the table of challenges and secrets (docs/specification/hashes.md). */
 import { toHex } from '../../../core/base/index.ts'
 import {
   encodePoint,

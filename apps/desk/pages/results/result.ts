@@ -179,7 +179,7 @@ export function recordHtml(
 }
 
 /**
- * Whether rankings or grades lack factor proofs (docs/specification/protocol.md), so that a single trustee could
+ * Whether rankings or grades lack factor proofs (docs/specification/counting.md), so that one trustee could
  * have falsified them. Votes that are simply added up are not affected.
  */
 export function isUnproven(record: ElectionRecord): boolean {

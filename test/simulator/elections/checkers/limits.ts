@@ -1,5 +1,5 @@
 /**
- * No party passes its limits. The numbers are those of docs/specification/protocol.md, written down again.
+ * No party passes its limits. The numbers are those of docs/specification/limits.md, written down again.
  */
 import { createHash } from 'node:crypto'
 import type { PaperTotals, Transaction } from '../../../../core/ledger/index.ts'

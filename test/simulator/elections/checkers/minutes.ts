@@ -16,7 +16,7 @@ import type { Contest, Plan } from '../types.ts'
 import { WAITING_MS } from '../world/cast.ts'
 import { hex } from './chain.ts'
 
-/** These numbers are those of docs/specification/protocol.md, written down again. */
+/** These numbers are those of docs/specification/limits.md, written down again. */
 const STANDSTILL_MS = 15_000
 const NOTICE_MS = 1000
 const CHANGES = ['cancel', 'open', 'close', 'move', 'replace', 'proxy', 'add', 'remove', 'withdraw']

@@ -8,7 +8,7 @@ import type { CreateChecker } from '../types.ts'
 import type { Minutes } from './minutes.ts'
 import { byMinutes, type Proceedings } from './proceedings.ts'
 
-/** The number of docs/specification/protocol.md, written down again. */
+/** The number of docs/specification/life.md, written down again. */
 const DEFAULT_RELEASE_MS = 86_400_000
 
 export const release: CreateChecker = byMinutes((minutes, proceedings) => {

@@ -1,7 +1,7 @@
 /** A rest lasts at most ten minutes, ends ten minutes before a closing, and is not recorded as a standstill. */
 import type { CreateChecker } from '../types.ts'
 
-/** The number of docs/specification/protocol.md, written down again. */
+/** The number of docs/specification/blocks.md, written down again. */
 const REST_MS = 600_000
 
 export const rests: CreateChecker = ({ fail }) => {

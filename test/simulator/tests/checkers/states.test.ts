@@ -19,7 +19,7 @@ import {
 
 describe('evidence on the chain', () => {
   const block = BLOCKS[1]!
-  /** Evidence as docs/specification/protocol.md has it: key, slot, and twice content and signature. */
+  /** Evidence as docs/specification/governance.md has it: key, slot, and twice content and signature. */
   const accusation = (index: number, ids: readonly [string, string], signer = index): Uint8Array => {
     const slot = { kind: 'prepare', height: block.height, round: 0 } as const
     const [first, second] = ids.map((id) => {

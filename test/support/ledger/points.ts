@@ -1,4 +1,4 @@
-/** Measures what a transaction costs of a block's 1,024 points (docs/specification/blocks.md, "Blocks"). */
+/** Measures the points that a transaction costs (docs/specification/blocks.md, "Order and size"). */
 import { checkArrangement, identified, type State, type Transaction } from '../../../core/ledger/index.ts'
 
 const BLOCK_POINTS = 1024

@@ -343,23 +343,26 @@ function motionTasks({ node, atHome }: Facts): ReturnType<Rule> {
   }))
 }
 
-function limitTasks({ network, atHome }: Facts): ReturnType<Rule> {
+function limitTasks({ node, network, atHome }: Facts): ReturnType<Rule> {
   if (network === undefined || network.isCatchingUp) return []
-  return (network.nearLimits ?? []).slice(0, MAX_TASKS_OF_A_KIND).map(({ limit, name, used, max }) =>
-    limit === 'amendments'
-      ? {
-          urgency: 'soon',
-          text: `The validators have made ${used} of ${max} possible amendments. Protocol version 6 allows more.`,
-          command: shell`psephos governance propose upgrade --protocol ${`${network.protocol.version + 1}`} ${atHome}`,
-        }
-      : {
-          urgency: 'soon',
-          text:
-            `The administrator ${name} has used ${Math.floor((100 * used) / max)}% of the room that one key has ` +
-            'for elections. Ask for the card of a new key, and admit it between two elections.',
-          command: shell`psephos governance propose join CARD --in-place-of NAME ${atHome}`,
-        },
-  )
+  const { version, upgrade } = network.protocol
+  const isUpgrading = upgrade !== undefined || network.motions?.some(({ kind }) => kind === 'upgrade')
+  const task = (text: string, motion: readonly string[] | undefined): Omit<Task, 'code'> => {
+    const command = motion && node?.role === 'validator' ? ['propose', ...motion] : ['list']
+    return { urgency: 'soon', text, command: shell`psephos governance ${command} ${atHome}` }
+  }
+  return (network.nearLimits ?? []).slice(0, MAX_TASKS_OF_A_KIND).map(({ limit, name, used, max }) => {
+    if (limit === 'amendments')
+      return task(
+        `The validators have made ${used} of ${max} possible amendments. Protocol version 6 allows more.`,
+        isUpgrading ? undefined : ['upgrade', '--protocol', `${version + 1}`],
+      )
+    return task(
+      `The administrator ${name} has used ${Math.floor((100 * used) / max)}% of the room that one key has ` +
+        'for elections. The validators must admit the card of a new key, between two elections.',
+      ['join', 'CARD', ...optionWords('--in-place-of', name)],
+    )
+  })
 }
 
 function protocolTasks({ node, network, atHome }: Facts): ReturnType<Rule> {

@@ -161,6 +161,26 @@ describe("the operator's tasks", () => {
     for (const [expected, changes] of cases) assert.equal(tasks(changes)[0]?.command, `psephos ${expected}`)
   })
 
+  it('give for a near limit only a command that the network takes now', () => {
+    const amendments: Changes = {
+      protocol: { version: 5, knownTo: 6 },
+      nearLimits: [{ limit: 'amendments', used: 384, max: 512 }],
+    }
+    const places: Changes = { nearLimits: [{ limit: 'places', name: 'Town clerk', used: 3, max: 4 }] }
+    const cases: readonly (readonly [string, Changes])[] = [
+      ['propose upgrade --protocol 6', amendments],
+      ['list', { ...amendments, role: 'observer' }],
+      ['list', { ...amendments, ...motion(false, 'upgrade') }],
+      ['list', { ...amendments, ...decided(6, true) }],
+      ['propose join CARD --in-place-of "Town clerk"', places],
+      ['list', { ...places, role: 'observer' }],
+    ]
+    for (const [expected, changes] of cases) {
+      const task = tasks(changes).find(({ code }) => code === 'limit')
+      assert.equal(task?.command, `psephos governance ${expected} --home /srv/city`)
+    }
+  })
+
   it('say what to mind before the command', () => {
     const cases: readonly (readonly [RegExp, Changes])[] = [
       [/restored\. Do not allow it if a result of this election was ever published\.$/, waiting('restored')],

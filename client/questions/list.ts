@@ -77,7 +77,7 @@ export async function askForList(reader: Reader, from: number): Promise<Proved<L
 
 /** Reads a selection of the list; see `selectionFrom` for `newest`. The result may have further elections. */
 export async function askForSelection(reader: Reader, newest: number): Promise<Proved<ListPiece>> {
-  if (newest > NEWEST_MAX) return askForList(reader, 0)
+  if (newest > NEWEST_MAX) return askForWholeList(reader)
   const pieces: Proved<ListPiece>[] = []
   for (let from = 0; from < Number.POSITIVE_INFINITY; ) {
     let isRefused = false

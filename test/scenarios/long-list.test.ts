@@ -107,6 +107,11 @@ describe('a list with more ended elections than a client reads', () => {
     const { uuids } = await (await aClient(chain, [{}])).client.everyElection()
     assert.equal(new Set(uuids).size, ENDED + 1)
   })
+
+  it('is read whole for a person who asks for all earlier elections', async () => {
+    const { client } = await aClient(chain, [{}])
+    assert.equal((await client.currentElections(Number.POSITIVE_INFINITY)).omitted, 0)
+  })
 })
 
 describe('the many drafts of one administrator', () => {

@@ -62,12 +62,14 @@ export async function runList(
   options: NetworkOptions & { readonly all?: boolean },
   context: Context,
 ): Promise<void> {
-  const isWhole = options.all === true || context.isJson
+  const newest = options.all ? Number.POSITIVE_INFINITY : LISTED_NEWEST
   const { elections, administrators, height, omitted, exchanges } = await withNetwork(
     options,
     context,
     async ({ client }) => {
-      const list = await (isWhole ? client.elections() : client.currentElections(LISTED_NEWEST))
+      const list = await (context.isJson && !options.all
+        ? client.elections()
+        : client.currentElections(newest))
       const exchanges = await checkedExchangesAmong(list, async (uuid) => {
         const read = await asResult(client.election(uuid))
         return read.ok ? read.value.record.draft.questions : undefined
@@ -94,8 +96,7 @@ export async function runList(
   context.say(
     omitted === 0
       ? `\nThis list is complete, as certified at height ${height}.`
-      : `\nThis list leaves out ${omitted} older elections that have ended. ` +
-          (isWhole ? 'psephos election show ID shows any of them.' : 'Add --all to see them.'),
+      : `\nThis list leaves out ${omitted} older elections that have ended. Add --all to see them.`,
   )
   const views = elections.map((election) => {
     const { uuid, name, phase, roll, course, ballots, voted } = election

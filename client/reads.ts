@@ -7,10 +7,10 @@
  * All reads throw a `PsephosError` if they fail.
  *
  * Remaining risks (docs/security/risks.md):
- * - The client stops waiting for a slow node only if another node shows a *fresh* block, by default at most 4
- *   seconds old. So a quick node can hide those seconds. The age counts from the heads of two nodes
- *   (`light/network-clock.ts`). If the network was idle when they answered and the device's clock is slow, too,
- *   a node can hide up to one rest (ten minutes), or the length of a standstill.
+ * - The client stops waiting for a slow node only if another node shows a *fresh* block, by default at most 9
+ *   seconds old (4 before protocol version 6). So a quick node can hide those seconds. The age counts from the
+ *   heads of two nodes (`light/network-clock.ts`). If the network was idle when they answered and the device's
+ *   clock is slow, too, a node can hide up to one rest (ten minutes), or the length of a standstill.
  * - If all other nodes fail, the client uses one node's answer, however old it is.
  * - If two nodes agree on an old block, the client believes them. `light sync` shows the block's age.
  * - An idle network has no fresh block. If the client then knows only two nodes, either can delay every read.
@@ -47,6 +47,7 @@ import {
   verifyElection,
 } from '../core/ledger/index.ts'
 import {
+  BUSY_LOADING,
   decodeCertifiedAnswer,
   encodeBallotRequest,
   encodeIds,
@@ -204,20 +205,32 @@ export function credible<T>({ light }: Reader, found: Answers<T>): T[] {
   if (found.answers.length > 0) return found.answers.map(({ value }) => value)
   const error = errorOf(unanswered(found))
   if (found.silent.some(({ isBusy }) => isBusy)) busyErrors.add(error)
+  if (found.silent.some(({ detail }) => detail.includes(BUSY_LOADING))) loadingErrors.add(error)
   throw error
 }
 
 /** The errors of questions that a peer was too busy to answer. */
 const busyErrors = new WeakSet<object>()
+/** Those for which a peer was loading the lists of an ended election. */
+const loadingErrors = new WeakSet<object>()
 
 /** Repeats a read while it fails because peers are busy, until the reader's time limit. */
-export async function inLine<T>(reader: Reader, read: () => Promise<T>): Promise<T> {
+export function inLine<T>(reader: Reader, read: () => Promise<T>): Promise<T> {
+  return retryOn(busyErrors, reader, read)
+}
+
+/** Like {@link inLine}, but only while peers load an ended election, which can outlast one request. */
+export function whenLoaded<T>(reader: Reader, read: () => Promise<T>): Promise<T> {
+  return retryOn(loadingErrors, reader, read)
+}
+
+async function retryOn<T>(errors: WeakSet<object>, reader: Reader, read: () => Promise<T>): Promise<T> {
   const until = reader.now() + (reader.inLineMs ?? READ_IN_LINE_MS)
   for (let pauses = 0; ; pauses++) {
     try {
       return await read()
     } catch (error) {
-      if (!busyErrors.has(error as object) || reader.now() >= until) throw error
+      if (!errors.has(error as object) || reader.now() >= until) throw error
     }
     reader.onBusy?.()
     await reader.sleep(Math.max(1, Math.min(backOffMs(pauses, Math.random), until - reader.now())))
@@ -367,8 +380,13 @@ export async function readTransaction(reader: Reader, id: Uint8Array): Promise<T
  */
 export type ProvedBallot = ProvedAnswer<BallotProof, BallotStanding | undefined>
 
-/** Reads the status of a ballot and a credential. */
+/** Reads the status of a ballot and a credential. Waits while peers load the election. */
 export function readBallot(reader: Reader, question: BallotQuestion): Promise<ProvedBallot> {
+  return whenLoaded(reader, () => askBallot(reader, question))
+}
+
+/** Like {@link readBallot}, for a caller that has its own deadline and asks again by itself. */
+export function askBallot(reader: Reader, question: BallotQuestion): Promise<ProvedBallot> {
   return askProved(reader, 'ballot', encodeBallotRequest(question), ballotCheck(question))
 }
 

@@ -116,6 +116,9 @@ export interface Transport {
   penalise(peer: PeerName, points: number, reason: string): void
 }
 
+/** The reason with which a node refuses a request while it loads lists. Clients then ask again. */
+export const BUSY_LOADING = 'busy: this node is reading ended elections'
+
 export type NetworkErrorCode =
   | 'unreachable'
   | 'timeout'

@@ -24,7 +24,7 @@ import { decodePlacedBallot, encodeLeftOutRequest } from '../../network/index.ts
 import { PsephosError } from '../error.ts'
 import { LEFT_OUT_BYTES_MAX, LEFT_OUT_CHUNKS_MAX } from '../limits.ts'
 import type { Question } from '../peers.ts'
-import { credible, type Reader } from '../reads.ts'
+import { credible, type Reader, whenLoaded } from '../reads.ts'
 import { needsUrn } from '../records/audited.ts'
 import { readActs } from '../records/read.ts'
 import { namedByEnough } from '../records/strikes.ts'
@@ -272,7 +272,8 @@ async function readLeftOut(reader: Reader, record: ElectionRecord, archived: Uin
       : refuse('bad-proof', 'its ballots and those of the archive are not all that were cast')
   }
   try {
-    return credible(reader, await reader.peers.ask({ ...pageAt(0), check }, 1))[0]!
+    const read = async () => credible(reader, await reader.peers.ask({ ...pageAt(0), check }, 1))[0]!
+    return await whenLoaded(reader, read)
   } finally {
     stop.abort()
   }

@@ -10,7 +10,7 @@ import {
 } from '../../core/ledger/index.ts'
 import { encodeGrowthRequest, encodeUuid } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
-import { askProved, existing, type Reader, requireUuid } from '../reads.ts'
+import { askProved, existing, type Reader, requireUuid, whenLoaded } from '../reads.ts'
 import type { BoardMark, Turnout } from '../types.ts'
 
 /**
@@ -33,15 +33,17 @@ export async function readTurnout(reader: Reader, uuid: string): Promise<Turnout
 export async function readGrowth(reader: Reader, earlier: BoardMark): Promise<BoardMark> {
   const { uuid, ballots } = earlier
   requireUuid(uuid)
-  const proved = await askProved(reader, 'growth', encodeGrowthRequest({ uuid, ballots }), {
-    decode: decodeBoardGrowthProof,
-    verify: ({ header: { height, stateRoot } }, proof) => {
-      // A peer that has not reached the height of `earlier` cannot prove that the board grew. It has not
-      // lied, so throw instead of returning a refusal.
-      if (height < earlier.height) throw new Error(`is at height ${height}, below ${earlier.height}`)
-      return verifyBoardGrowth(stateRoot, uuid, earlier, proof)
-    },
-  })
+  const proved = await whenLoaded(reader, () =>
+    askProved(reader, 'growth', encodeGrowthRequest({ uuid, ballots }), {
+      decode: decodeBoardGrowthProof,
+      verify: ({ header: { height, stateRoot } }, proof) => {
+        // A peer that has not reached the height of `earlier` cannot prove that the board grew. It has not
+        // lied, so throw instead of returning a refusal.
+        if (height < earlier.height) throw new Error(`is at height ${height}, below ${earlier.height}`)
+        return verifyBoardGrowth(stateRoot, uuid, earlier, proof)
+      },
+    }),
+  )
   const { doesExtend, board, height } = existing(uuid, proved)
   if (doesExtend) return { uuid, ballotsRoot: board.ballotsRoot, ballots: board.ballots, height }
   const text =

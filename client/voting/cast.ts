@@ -17,7 +17,7 @@ import type { Random } from '../../core/crypto/index.ts'
 import { type AnyBallot, ballotId, tracker } from '../../core/election/index.ts'
 import type { CastBallot, CastOptions } from '../api.ts'
 import { PsephosError } from '../error.ts'
-import { type Reader, readTransaction } from '../reads.ts'
+import { type Reader, readTransaction, whenLoaded } from '../reads.ts'
 import { deliver, finalised, patienceOf, type Terms } from './delivery.ts'
 import type { KeptBallots } from './kept.ts'
 import type { SignedBallot } from './signed-ballot.ts'
@@ -147,7 +147,8 @@ async function finishEarlier(
 /** Makes a new receipt for a final ballot, from its id alone. */
 export async function fetchReceipt(reader: Reader, id: Uint8Array): Promise<CastBallot> {
   const found = await readTransaction(reader, id)
-  const cast = found?.kind === 'ballot' ? await finalised(reader, found.ballot) : undefined
+  const cast =
+    found?.kind === 'ballot' ? await whenLoaded(reader, () => finalised(reader, found.ballot)) : undefined
   if (cast?.tracker === tracker(id)) return cast
   throw new PsephosError('no-peer', `no peer proves that ballot ${tracker(id)} is on the board`)
 }

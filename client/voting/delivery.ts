@@ -29,7 +29,7 @@ import {
   SUBMIT_PEERS_MAX,
 } from '../limits.ts'
 import { type Fault, type Question, unanswered } from '../peers.ts'
-import { askPeer, ballotCheck, checkProof, type ProvedBallot, type Reader, readBallot } from '../reads.ts'
+import { askBallot, askPeer, ballotCheck, checkProof, type ProvedBallot, type Reader } from '../reads.ts'
 import { forgetLookUp } from './look-up.ts'
 import { createReceipt } from './receipt.ts'
 import { agreedRefusal, PROVABLE, provedRefusal, reworded } from './refusals.ts'
@@ -72,7 +72,7 @@ export function deliver(reader: Reader, signed: SignedBallot, terms: Terms): Pro
 
 /** Returns the receipt of a ballot; undefined if it is not on the board. Asks two peers. */
 export async function finalised(reader: Reader, ballot: AnyBallot): Promise<CastBallot | undefined> {
-  return provedCast(reader, ballot, await readBallot(reader, questionAbout(ballot)))
+  return provedCast(reader, ballot, await askBallot(reader, questionAbout(ballot)))
 }
 
 function questionAbout(ballot: AnyBallot): Required<BallotQuestion> {

@@ -21,7 +21,7 @@ import {
 import type { SubmitOutcome } from '../../network/index.ts'
 import { PsephosError } from '../error.ts'
 import { invalidText, whyInvalidOf } from '../questions/status.ts'
-import { electionWithoutVotes, type Reader, readBallot } from '../reads.ts'
+import { askBallot, electionWithoutVotes, type Reader } from '../reads.ts'
 import type { CertifiedElection } from '../types.ts'
 import type { PeerRefusal } from './submit.ts'
 
@@ -126,7 +126,7 @@ export async function provedRefusal(
   replaced: Uint8Array | undefined,
 ): Promise<PsephosError | undefined> {
   const { uuid } = question
-  const { value, head } = await readBallot(reader, question)
+  const { value, head } = await askBallot(reader, question)
   if (value === undefined || value.onBoard !== undefined) return undefined
   const { election, counting } = value
   if (isUpcoming(election)) return undefined
@@ -151,7 +151,7 @@ export async function provedRefusal(
   if (replaced === undefined) return otherBallot(other)
   if (equalBytes(other, replaced)) return undefined
   // A state from before the named ballot proves nothing, because it shows that ballot's predecessor.
-  const named = (await readBallot(reader, { uuid, ballotId: replaced })).value?.onBoard
+  const named = (await askBallot(reader, { uuid, ballotId: replaced })).value?.onBoard
   return named !== undefined && named.position < election.ballots ? otherBallot(other) : undefined
 }
 

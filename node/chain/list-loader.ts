@@ -16,7 +16,7 @@ import {
   loadLists,
   type State,
 } from '../../core/ledger/index.ts'
-import { NetworkError } from '../../network/index.ts'
+import { BUSY_LOADING, NetworkError } from '../../network/index.ts'
 import { type ChainStore, StorageError } from '../../storage/index.ts'
 import type { Clock } from '../clock.ts'
 import { Lanes } from '../trustee/lanes.ts'
@@ -119,10 +119,7 @@ export class ListLoader {
 }
 
 function busy(): NetworkError {
-  return new NetworkError(
-    'refused',
-    'busy: this node is reading ended elections from its disk, try again later',
-  )
+  return new NetworkError('refused', `${BUSY_LOADING} from its disk, try again later`)
 }
 
 function damaged(): NetworkError {

@@ -6,7 +6,7 @@ import type { Voter } from '../../../client/api.ts'
 import { openVoter } from '../../../client/voter.ts'
 import { toHex } from '../../../core/base/index.ts'
 import { checkTransaction, genesisFile, type Transaction, transactionId } from '../../../core/ledger/index.ts'
-import { NetworkError, type Transport } from '../../../network/index.ts'
+import { BUSY_LOADING, NetworkError, type Transport } from '../../../network/index.ts'
 import { createManualClock, type ManualClock } from '../basics/manual-clock.ts'
 import { aPeer, type Lies, viewOf } from '../client/certified-peers.ts'
 import { extend, type TestChain } from '../ledger/ledger-builders.ts'
@@ -31,7 +31,7 @@ export interface SlowPeer extends Lies {
   /** Returns how much longer than a round trip the peer takes. */
   readonly delayMs?: () => number
   /** Returns how the peer fails at a request, if it does. */
-  readonly fails?: (protocol: string) => 'busy' | 'silent' | 'unreachable' | 'refused' | undefined
+  readonly fails?: (protocol: string) => 'busy' | 'loading' | 'silent' | 'unreachable' | 'refused' | undefined
 }
 
 export interface SlowNetworkOptions {
@@ -158,6 +158,7 @@ function slowed(
       const chunks: Uint8Array[] = []
       try {
         if (failure === 'busy') throw new NetworkError('refused', 'busy', undefined, 'busy')
+        if (failure === 'loading') throw new NetworkError('refused', BUSY_LOADING, undefined, 'busy')
         if (failure !== undefined && failure !== 'silent') throw new NetworkError(failure, 'it fails')
         for await (const chunk of transport.request(peer, protocol, request, signal)) chunks.push(chunk)
       } finally {

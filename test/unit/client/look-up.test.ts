@@ -181,6 +181,20 @@ describe('looking a voter up', () => {
     })
   })
 
+  it('waits for the check of a receipt while peers load the election, but not if they are overloaded', () => {
+    let failure: 'busy' | 'loading' | undefined
+    const peer: SlowPeer = { fails: (protocol) => (protocol === 'ballot' ? failure : undefined) }
+    return afterFirstScreen({ peers: [peer, peer] }, async ({ voter, vote, sleep, busy }) => {
+      const { receipt } = await voter.cast(vote)
+      failure = 'busy'
+      await assert.rejects(voter.check(receipt), { code: 'no-peer' })
+      assert.equal(busy.length, 0)
+      failure = 'loading'
+      void sleep(10_000).then(() => (failure = undefined))
+      assert.equal((await voter.check(receipt)).counts, true)
+    })
+  })
+
   it('takes one request for a motion that waits, is open, or has the ballot of the voter', () => {
     const chain = aChain()
     const vote = { election: aMeetingWithCodes(chain).word(1), credential: ADA, answers: [[1, 0]] }

@@ -4,17 +4,27 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { letterLink } from '../../../client/index.ts'
-import { awaitsCount, closingOf, madeChanges } from '../../../core/ledger/index.ts'
+import { awaitsCount, closingOf, hasResult, madeChanges } from '../../../core/ledger/index.ts'
 import { officialRefusals } from '../../e2e/official-tool.ts'
 import { psephosJson, requireBuild } from '../../e2e/processes.ts'
-import { skipToOpening, skipToResult } from '../../e2e/town.ts'
+import { skipToClosing, skipToOpening } from '../../e2e/town.ts'
 import { codesIn } from '../../rehearsals/steps.ts'
 import { MAX_WAIT_MS } from '../../support/basics/max-wait.ts'
 import { requireBeleniosTool } from '../../support/programs/belenios-tool.ts'
 import { requireChromium } from '../chromium.ts'
 import { answerOnPaper, type Clerk } from './clerk.ts'
 import { aPlainElection, CANDIDATES, VOTERS } from './plain-election.ts'
-import { agreeOn, doTask, leaveAt, press, recordOnce, type Scene, scan, withScene } from './scene.ts'
+import {
+  agreeOn,
+  bothSign,
+  doTask,
+  leaveAt,
+  press,
+  recordOnce,
+  type Scene,
+  scan,
+  withScene,
+} from './scene.ts'
 import { opened, resume } from './town/clicks.ts'
 
 const HOUR_MS = 3_600_000
@@ -103,8 +113,12 @@ async function addVoter({ pat, sam }: Scene): Promise<void> {
   await pat.sees(/Give spare letter 2 to \W?Dora/)
 }
 
-async function count({ town, pat, skipTo }: Scene, uuid: string): Promise<void> {
-  const record = await skipToResult(town, uuid, skipTo)
+async function count(scene: Scene, uuid: string): Promise<void> {
+  const { town, pat, skipTo } = scene
+  await skipToClosing(town, uuid, skipTo)
+  await recordOnce(scene, uuid, awaitsCount)
+  await bothSign(scene, 'Release the count')
+  const record = await recordOnce(scene, uuid, hasResult)
   assert.deepEqual(record.result?.map(String), ['0,2,1,0'], 'blank first; the stolen ballot does not count')
   await doTask(pat, 'Check the provisional result')
   // The added voter is eligible, and the unused spares are not.

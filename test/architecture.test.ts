@@ -42,7 +42,6 @@ const TOOLS: ReadonlySet<string> = new Set([
   'ajv',
   'assemblyscript',
   'axe-core',
-  'c8',
   'esbuild',
   'fake-indexeddb',
   'fast-check',

@@ -20,7 +20,7 @@ export interface Reading {
   readonly streamsInbound: ReadonlyMap<PeerName, object>
   /** Calls `pipePeerReadStream` before it returns, unless the peer has left. */
   createInboundStream(peer: object, stream: Stream): void
-  pipePeerReadStream(peer: object, frames: Frames): Promise<void>
+  pipePeerReadStream(peer: object, inbound: { source: Frames }): Promise<void>
 }
 
 /**
@@ -96,20 +96,14 @@ export function meterFrames(
   const read = pubsub.pipePeerReadStream.bind(pubsub)
   pubsub.createInboundStream = (peer, stream) => {
     const from = String(peer)
-    const current = (): Stream | undefined => {
-      const inbound = pubsub.streamsInbound.get(from)
-      return inbound && rawStreamOf(inbound)
+    const earlier = pubsub.streamsInbound.get(from)
+    const replaced = earlier && rawStreamOf(earlier)
+    pubsub.pipePeerReadStream = (_, inbound) => {
+      const { source } = internalsOf<typeof inbound>(inbound, 'gossip stream', { source: 'object' })
+      // Gossipsub compares this object with the peer's current stream, so it must stay the same one.
+      inbound.source = metered(from, stream, source)
+      return read(peer, inbound)
     }
-    const replaced = current()
-    pubsub.pipePeerReadStream = (_, frames) =>
-      read(
-        peer,
-        metered(
-          from,
-          stream,
-          withoutLateErrors(frames, () => current() === stream),
-        ),
-      )
     create(peer, stream)
     // Abort the replaced stream. Gossipsub only closes it for writing, and would keep reading from it.
     replaced?.abort(new NetworkError('unreachable', 'a newer gossip stream replaces this one'))
@@ -119,18 +113,6 @@ export function meterFrames(
 /** Returns the libp2p stream inside one of gossipsub's inbound or outbound streams. */
 export function rawStreamOf(stream: object): Stream {
   return internalsOf<{ rawStream: Stream }>(stream, 'gossip stream', { rawStream: 'object' }).rawStream
-}
-
-/**
- * Suppresses the errors of a replaced stream. Otherwise gossipsub would remove the peer, although the peer
- * has a newer stream.
- */
-async function* withoutLateErrors(frames: Frames, isCurrent: () => boolean): Frames {
-  try {
-    yield* frames
-  } catch (error) {
-    if (isCurrent()) throw error
-  }
 }
 
 /** Returns the size of a frame's length prefix, which is a varint. */

@@ -1,6 +1,7 @@
 /** Creates the yamux multiplexer, and applies our patches to it and to each encrypted connection. */
-import { yamux } from '@chainsafe/libp2p-yamux'
+
 import type { NewStreamOptions, StreamMuxer, StreamMuxerFactory } from '@libp2p/interface'
+import { yamux } from '@libp2p/yamux'
 import { withFrameLimits } from './frame-limits.ts'
 import { internalsOf } from './internals.ts'
 import { withWholeFrames } from './whole-frames.ts'

@@ -21,6 +21,8 @@ export interface Component {
   readonly name: string
   readonly version: string
   readonly purl: string
+  /** Scanners find the advisories of programs outside a package registry by this name. */
+  readonly cpe?: string
   readonly description?: string
   readonly licenses: readonly [{ readonly expression: string }]
 }

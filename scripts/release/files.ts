@@ -80,6 +80,7 @@ function writeWholeBill(directory: string): string {
     name: 'node',
     version: VERSION.slice(1),
     purl: `pkg:generic/node@${VERSION.slice(1)}`,
+    cpe: `cpe:2.3:a:nodejs:node.js:${VERSION.slice(1)}:*:*:*:*:*:*:*`,
     description: "Node.js, in the Debian package and the desk's archives",
     licenses: [{ expression: 'MIT' }],
   }

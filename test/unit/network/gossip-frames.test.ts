@@ -21,9 +21,9 @@ function aReader(isKept: boolean, msPerFrame = 0) {
     peers: new Map([[String({}), {}]]),
     streamsInbound: new Map(),
     createInboundStream: (peer) => {
-      done = pubsub.pipePeerReadStream(peer, source)
+      done = pubsub.pipePeerReadStream(peer, { source })
     },
-    pipePeerReadStream: async (_, frames) => {
+    pipePeerReadStream: async (_, { source: frames }) => {
       for await (const _frame of frames) seen.frames++
     },
   }

@@ -36,7 +36,7 @@ export const PLAIN_CHUNK_BYTES: number = 128 * 1024
 
 export interface ConnectionLimits {
   readonly maxConnections: number
-  /** Maximum number of connections before idle ones are closed. With TLS, each needs about 90 kB. */
+  /** Maximum number of connections before idle ones are closed. With TLS, each needs about 110 kB. */
   readonly crowdedConnections: number
   /** Maximum number of requests beside the first of each connection, over all connections. */
   readonly maxParallelCalls: number
@@ -63,7 +63,7 @@ export const CONNECTION_LIMITS: ConnectionLimits = {
   crowdedConnections: 1536,
   maxParallelCalls: 4096,
   idleMs: 180_000,
-  crowdedIdleMs: 5000,
+  crowdedIdleMs: 2000,
   crowdedReadingMs: 60_000,
   lingerMs: 10_000,
   headersMs: 10_000,
@@ -173,7 +173,7 @@ export const MAX_API_BYTES: number = 32 * 1024 * 1024
 /** How much the web server's thread lowers its priority, so that consensus gets the processor first. */
 export const THREAD_NICENESS = 5
 /** Maximum size of the thread's young generation. Each collection copies all held requests, so it is large. */
-export const THREAD_YOUNG_MIB = 48
+export const THREAD_YOUNG_MIB = 24
 /**
  * Maximum size of the thread's old generation, far above its needs. With a larger one, V8 lets the heap grow to
  * four times its live objects, and closed connections keep their memory until they are collected.

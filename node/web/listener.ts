@@ -61,6 +61,7 @@ export async function listen(
       ALPNProtocols: ['h2', 'http/1.1', 'http/1.0'],
       handshakeTimeout: HANDSHAKE_MS,
     })
+  if (tls !== undefined) awaitClientHello(tls)
   const server: Server = tls ?? createServer(options)
   const table = new ConnectionTable(limits, handler)
   const connections = new WeakMap<Socket, WebConnection | undefined>()
@@ -101,6 +102,23 @@ export async function listen(
 
 function contextOf({ cert, key }: Certificate): SecureContextOptions {
   return { cert, key }
+}
+
+/**
+ * Begins TLS on a socket only when its first bytes have arrived. Node.js then sizes the connection's input buffer
+ * by these bytes. Otherwise each connection would keep 64 KiB.
+ */
+function awaitClientHello(server: TlsServer): void {
+  const beginTls = server.listeners('connection')
+  server.removeAllListeners('connection').on('connection', (socket: Socket) => {
+    const destroy = (): void => void socket.destroy()
+    socket.on('error', destroy).setTimeout(HANDSHAKE_MS, destroy)
+    socket.once('readable', () => {
+      if (socket.destroyed || socket.readableLength === 0) return destroy()
+      socket.setTimeout(0, destroy)
+      for (const listener of beginTls) listener.call(server, socket)
+    })
+  })
 }
 
 /** Gives the sockets that have chosen HTTP/2 to `serve`, and leaves the others to the server. */

@@ -44,6 +44,8 @@ export interface ConnectionLimits {
   readonly idleMs: number
   /** How long it stays open at a crowded port: long enough for the next request of a page that loads. */
   readonly crowdedIdleMs: number
+  /** How long it stays open at a crowded port before its first request: longer than a slow handshake. */
+  readonly crowdedUnusedMs: number
   /** How long it stays open at a crowded port that had room for it at first: while most voters read. */
   readonly crowdedReadingMs: number
   /** How long a client may take to read its last answer and leave, after GOAWAY. */
@@ -60,10 +62,11 @@ export interface ConnectionLimits {
 
 export const CONNECTION_LIMITS: ConnectionLimits = {
   maxConnections: MAX_CONNECTIONS,
-  crowdedConnections: 1536,
+  crowdedConnections: 2048,
   maxParallelCalls: 4096,
   idleMs: 180_000,
   crowdedIdleMs: 2000,
+  crowdedUnusedMs: 2 * HANDSHAKE_MS,
   crowdedReadingMs: 60_000,
   lingerMs: 10_000,
   headersMs: 10_000,

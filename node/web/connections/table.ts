@@ -35,6 +35,8 @@ export class ConnectionTable {
   readonly #handler: CallHandler
   readonly #all = new Set<WebConnection>()
   readonly #hosts = new Map<string, HostEntry>()
+  /** The connections that have had no request yet. A browser does not open them again by itself. */
+  readonly #unused: Since = new Map()
   /** The idle connections that will hardly be used again. */
   readonly #spent: Since = new Map()
   /** The other idle connections: at first, and once the port has had room to keep them. */
@@ -74,7 +76,7 @@ export class ConnectionTable {
     entry.connections.add(connection)
     this.#hosts.set(host, entry)
     this.#all.add(connection)
-    this.#recent.set(connection, performance.now())
+    this.#unused.set(connection, performance.now())
     socket.on('close', () => this.#remove(connection))
     this.#closeIdle(performance.now())
     return connection
@@ -145,6 +147,7 @@ export class ConnectionTable {
         connection.control.close()
       }
     }
+    closeAmong(this.#unused, this.#limits.crowdedUnusedMs)
     closeAmong(this.#spent, crowdedIdleMs)
     closeAmong(this.#reading, crowdedReadingMs)
     closeAmong(this.#recent, crowdedIdleMs)
@@ -188,6 +191,7 @@ export class ConnectionTable {
   }
 
   #unlist(connection: WebConnection): void {
+    this.#unused.delete(connection)
     this.#spent.delete(connection)
     this.#recent.delete(connection)
     this.#reading.delete(connection)

@@ -15,6 +15,7 @@ function aPort(
     { ...CONNECTION_LIMITS, maxConnections, crowdedIdleMs, crowdedReadingMs: MAX_WAIT_MS },
     (call) => {
       call.hasBallot = call.url === '/cast'
+      if (call.url === '/over') call.abort()
     },
   )
   return (remoteAddress, url) => {
@@ -52,10 +53,10 @@ describe('a full port', () => {
 describe('a crowded port', () => {
   it('keeps the connections of voters who already read, and closes those that become idle later', () => {
     const connect = aPort(4, 0)
-    const sockets = [1, 2, 3, 4].map((host) => connect(`192.0.2.${host}`))
+    const sockets = [1, 2, 3, 4].map((host) => connect(`192.0.2.${host}`, '/over'))
     assert.deepEqual(
       sockets.map(({ destroyed }) => destroyed),
-      [false, false, true, true],
+      [false, true, true, false],
     )
   })
 })

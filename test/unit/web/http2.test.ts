@@ -172,7 +172,13 @@ describe('HTTP/2 at the port of the pages', () => {
   })
 
   it('says GOAWAY to idle connections when crowded: first the spent ones, then the longest idle', async () => {
-    await start({ crowdedConnections: 5, crowdedIdleMs: 0, crowdedReadingMs: 0 })
+    await start({
+      crowdedConnections: 6,
+      crowdedIdleMs: 0,
+      crowdedReadingMs: 0,
+      crowdedUnusedMs: MAX_WAIT_MS,
+    })
+    const arriving = await aClient(0)
     const casting = await aClient(1, '/cast', 'POST')
     const [older, newer] = [await aClient(1, '/', 'POST'), await aClient(1, '/', 'POST')]
     const forFiles = await aClient(1, '/')
@@ -183,7 +189,10 @@ describe('HTTP/2 at the port of the pages', () => {
       assert.ok(await leaving.receives(FRAME.goAway))
       await leaving.closed
     }
-    assert.deepEqual([await casting.isAlive(), listener.takeRefused()], [true, 0])
+    assert.deepEqual(
+      [await casting.isAlive(), await arriving.isAlive(), listener.takeRefused()],
+      [true, true, 0],
+    )
   })
 
   it('ends the busiest connection without a ballot if too many requests run in parallel', async () => {

@@ -23,6 +23,11 @@ export function announcing(reason: string, outcome: string): string {
   return reason.includes(ARROW) ? reason : reason + ARROW + outcome
 }
 
+/** Returns a typed reason that announces no copy, even if the clerk has typed an arrow. */
+export function announcingNothing(reason: string): string {
+  return reason.replace(/(?<= )→(?= )/g, '->')
+}
+
 /** Returns a reason that quotes as many replacements as fit. `title` is one word. */
 export function correctionReason(
   title: string,

@@ -18,7 +18,7 @@ import {
   standingCandidates,
   subjectsOf,
 } from '../../model/changes/acts.ts'
-import { announcing } from '../../model/changes/reason.ts'
+import { announcing, announcingNothing } from '../../model/changes/reason.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { electionPage } from '../elections/election-page.ts'
 import type { Form } from '../forms.ts'
@@ -86,7 +86,8 @@ async function answer(request: PageRequest, election: DeskElection, form?: Form)
   if (form === undefined || form.text('does') === 'edit') return writing({})
 
   const typed = form.text('reason')
-  const reason = act === 'correct' && typed !== '' ? announcing(typed, texts.correction.outcome) : typed
+  const plain = ACTS[act] === 'cancel' ? announcingNothing(typed) : typed
+  const reason = act === 'correct' && typed !== '' ? announcing(typed, texts.correction.outcome) : plain
   const [intent, fault] = [intentIn(asking, form), faultOfReason(reason)]
   if ('errors' in intent || fault)
     return writing({ ...('errors' in intent && intent.errors), ...(fault && { reason: t[fault] }) })

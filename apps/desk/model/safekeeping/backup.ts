@@ -8,7 +8,7 @@ import { basename, dirname, join } from 'node:path'
 import { toHex } from '../../../../core/base/index.ts'
 import { isUuid } from '../../../../core/election/index.ts'
 import { exists } from '../../../../node/home/home.ts'
-import { OfficeError } from '../../../office/error.ts'
+import { isFailure, OfficeError } from '../../../office/error.ts'
 import { makePrivateDirectory, readInput, replaceFile } from '../../../office/files.ts'
 import { type Parts, sealHandover } from '../../../office/handover.ts'
 import { HANDOVER_BYTES_MAX } from '../../../office/limits.ts'
@@ -124,10 +124,18 @@ async function restoreFolder(
     const path = join(folder.path, name)
     await makePrivateDirectory(dirname(path))
     if (basename(name) === ADDED_FILE) await mergeNotes(dirname(path), bytes)
-    else if ((isLost && OF_ROLL.test(name)) || !(await exists(path))) await replaceFile(path, bytes, 0o600)
+    else if ((isLost && OF_ROLL.test(name)) || (await isMissingOrDamaged(path)))
+      await replaceFile(path, bytes, 0o600)
   }
   if (isLost) await noteSaved(await resolveElection(network!, folder))
   if (added && (await folder.roll())) await mergeNotes(folder.credentials, added)
+}
+
+function isMissingOrDamaged(path: string): Promise<boolean> {
+  return readInput(path, HANDOVER_BYTES_MAX).then(
+    ({ length }) => length === 0,
+    (error: unknown) => isFailure(error, 'file-not-found') || isFailure(error, 'desk-damaged'),
+  )
 }
 
 /** Whether the files have the codes of a roll that this registrar has replaced since. */

@@ -5,7 +5,14 @@ import { join } from 'node:path'
 import { withReachableOpening } from '../../../apps/desk/model/changes/correction.ts'
 import { correctionReason } from '../../../apps/desk/model/changes/reason.ts'
 import { faultOfReason } from '../../../apps/office/plans/changes/requests.ts'
-import { type ElectionRecord, elections, isCopy, madeChanges, statusOf } from '../../../core/ledger/index.ts'
+import {
+  type ElectionRecord,
+  elections,
+  isCopy,
+  madeChanges,
+  statusOf,
+  votersOnPaper,
+} from '../../../core/ledger/index.ts'
 import { type PapersScene, WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
 import {
   atADesk,
@@ -16,9 +23,9 @@ import {
 } from '../../support/desk/desk.ts'
 import { aDraftAtTheDesk, DRAFT, dayIn, formFields } from '../../support/desk/desk-drafts.ts'
 import { visibleHtml } from '../../support/desk/page-rules.ts'
-import { bringList, SECOND } from '../../support/desk/registrar.ts'
+import { bringList, SECOND, strike } from '../../support/desk/registrar.ts'
 import { assertStaleSignsNothing } from '../../support/desk/signing.ts'
-import { extend } from '../../support/ledger/ledger-builders.ts'
+import { aPreparation, aRoll, extend } from '../../support/ledger/ledger-builders.ts'
 
 const TERMS = {
   opensAt: `${dayIn(3)}T08:00:00Z`,
@@ -72,7 +79,10 @@ async function passRoll(from: Browser, to: Browser, election: string): Promise<R
 }
 
 /** Calls `use` when both desks have signed the rolls. Only the first has the administrator's key. */
-function withTwoDesks(use: (first: PapersScene, second: DeskScene) => Promise<void>): Promise<void> {
+function withTwoDesks(
+  use: (first: PapersScene, second: DeskScene) => Promise<void>,
+  terms: object = TERMS,
+): Promise<void> {
   const prepare = async (first: PapersScene, second: DeskScene): Promise<void> => {
     await cp(join(first.folder, 'desk.json'), join(second.folder, 'desk.json'))
     await rm(join(second.folder, 'keys/administrator'), { recursive: true })
@@ -83,7 +93,7 @@ function withTwoDesks(use: (first: PapersScene, second: DeskScene) => Promise<vo
     await sam.sign(await passRoll(first.browser, sam, first.id))
     await use(first, second)
   }
-  return withPapers((first) => atADesk((second) => prepare(first, second), SECOND), TERMS)
+  return withPapers((first) => atADesk((second) => prepare(first, second), SECOND), terms)
 }
 
 async function signNext(desk: DeskScene, id: string): Promise<Reply> {
@@ -187,6 +197,67 @@ describe('a correction', () => {
       const left = await pat.send('election', { election: id, cancelled: first.records()[0]!.draft.uuid })
       assert.doesNotMatch(words(left), /Step 3/)
       assert.match(words(left), /Tell the voters/)
+    }))
+
+  it('carries a voter on paper into the copy after both desks were restored', () =>
+    withTwoDesks(
+      async (first, second) => {
+        const { id: election } = first
+        const find = async (clerk: Browser): Promise<string> =>
+          (await clerk.send('paper', { election, does: 'find', name: 'Dora' })).text
+        const saved = async (desk: DeskScene, page: string): Promise<Uint8Array> =>
+          (await (await desk.restart()).post(page, { election, does: 'handover', passphrase })).bytes
+        const restore = async (desk: DeskScene, file: Uint8Array): Promise<Browser> => {
+          await rm(join(desk.folder, 'elections'), { recursive: true })
+          const clerk = await desk.restart()
+          assert.match((await clerk.post('restore', { election, file, passphrase })).page, /^election/)
+          return clerk
+        }
+        const makeKeys = (records: readonly ElectionRecord[]): void => {
+          for (const { draft } of records)
+            extend(first.chain, aPreparation(first.chain.networkId, draft, aRoll(1)).keys)
+        }
+        makeKeys(first.records())
+        const backups = [await saved(first, 'save-codes'), await saved(second, 'save-codes')] as const
+        let pat = await sit(first, election)
+        await pat.send('paper', { election, voter: /name="voter" value="(\w+)"/.exec(await find(pat))![1]! })
+        await strike(pat, election)
+        const file = await saved(first, 'paper')
+        await (await second.restart()).send('paper', { election, does: 'take-over', file, passphrase })
+        await restore(first, backups[0])
+        await restore(second, backups[1])
+
+        await cancelForCorrection(first, second)
+        pat = await sit(first, election)
+        await pat.sign(await pat.post('correction', { ...formFields((await pat.next()).text), carry: 'yes' }))
+        const sam = await sit(second, election)
+        const question = await passRoll(pat, sam, copiesOn(first)[0]!.draft.uuid)
+        await sam.sign(await sam.post('compare', { ...formFields(question.text), carry: 'yes' }))
+        makeKeys(copiesOn(first))
+        for (const desk of [first, second]) {
+          const clerk = await desk.restart()
+          await clerk.send('paper', { election, does: 'carry' })
+          await strike(clerk, election)
+        }
+        assert.equal(votersOnPaper(copiesOn(first)[0]!), 1)
+
+        const again = await restore(first, backups[0])
+        await again.post('restore', { election, file: await saved(second, 'register'), trust: 'yes' })
+        await again.send('paper', { election, does: 'carry' })
+        assert.match(await find(again), /Ticked off already/)
+        assert.doesNotMatch(words(await again.open(`election?election=${election}`)), /counted twice/)
+      },
+      { ...TERMS, paper: true },
+    ))
+
+  it('is not announced by a plain cancellation whose reason has an arrow', () =>
+    withTwoDesks(async (first, second) => {
+      const election = first.records()[1]!.draft.uuid
+      const pat = await sit(first, first.id)
+      await pat.send('change', { election, act: 'cancel', reason: 'Unopposed → no vote', passphrase })
+      const sam = await sit(second, first.id)
+      assert.doesNotMatch(words(sam.tasks), /Step \d/)
+      assert.match(words(await sam.next()), /Unopposed/)
     }))
 
   it('drafts all papers anew with one signature while they have no roll, so that voters get one letter', () =>

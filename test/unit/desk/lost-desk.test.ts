@@ -179,6 +179,20 @@ describe('a lost desk', () => {
             assert.doesNotMatch(await due(browser, election), /Restore|Back up/)
             assert.deepEqual(codesIn(plainCodes(folder, election, 'credentials.csv')), codes)
           }
+          const found = async (name: string): Promise<string> =>
+            (await third.browser.send('paper', { election, does: 'find', name })).text
+          assert.match(await found('Dora'), /Ticked off already/)
+          assert.doesNotMatch(await found('Cy'), /Ticked off already/)
+          // This strike is signed at the lost desk, but its file is never sent.
+          for (const browser of [first, third.browser]) {
+            await tick(browser, election, 'Cy')
+            await strike(browser, election)
+          }
+          await second.browser.send('paper', {
+            ...strikes,
+            file: await saved(third.browser, 'paper', election),
+          })
+          assert.deepEqual(scene.records().map(votersOnPaper), [2, 0, 2])
           for (const { folder } of [scene, second, third]) assert.deepEqual(filesWithSecrets(folder), [])
 
           countPapers(scene)
@@ -271,7 +285,7 @@ describe('a lost desk', () => {
         SECOND,
       ))
 
-  it('opens the stored fixtures of an encrypted folder and of its backup, and notices damage', () =>
+  it('opens the stored fixtures of an encrypted folder and of its backup, and repairs damage', () =>
     atADesk(
       async (scene) => {
         const draft = aDeskDraft()
@@ -294,6 +308,8 @@ describe('a lost desk', () => {
         for (const damaged of [whole.subarray(0, 30), whole.with(50, whole[50]! ^ 1)]) {
           writeFileSync(join(own, 'credentials.csv'), damaged)
           assert.match((await browser.open(page)).text, /desk-damaged/)
+          await browser.post('restore', { election, file: readFileSync(join(FIXTURE, 'backup.psephos')) })
+          assert.match((await browser.open(page)).text, /Ada,bv1Rc-Qv2PKF-Lj4bR-kyWicR/)
         }
       },
       { protocolVersion: 5 },

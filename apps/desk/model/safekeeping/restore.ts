@@ -9,6 +9,7 @@ import type { SigningKey } from '../../../office/offices.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import type { Desk } from '../desk.ts'
 import { type Published, recordsOf, resolveElection } from '../members.ts'
+import { recoverTicks } from '../paper/recovered.ts'
 import { BACKUP_STEP, restoreBackup } from './backup.ts'
 import { takeRegisters } from './registers.ts'
 
@@ -36,7 +37,8 @@ export async function restoreVote(
     registrar: key.publicKey,
     isTrusted: isTrusted || equalBytes(sender, key.publicKey),
   }
-  await desk.keyring.holding(key, () =>
-    isBackup ? restoreBackup(desk, election, parts) : takeRegisters(desk, election, handedBack),
-  )
+  await desk.keyring.holding(key, async () => {
+    await (isBackup ? restoreBackup(desk, election, parts) : takeRegisters(desk, election, handedBack))
+    await recoverTicks(desk, election.voteId)
+  })
 }

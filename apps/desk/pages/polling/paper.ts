@@ -400,7 +400,7 @@ async function find(
   return {
     found: stack([
       paragraph(count, { role: 'status' }),
-      found.every(({ revoked }) => revoked === 'removed')
+      found.every((voter) => voter.revoked === 'removed' || (isTicked(voter) && !sources.get(tickOf(voter))))
         ? list(rows, 'rows')
         : electionForm('paper', uuid, [hidden('unclear', form.text('unclear')), list(rows, 'rows')]),
       others,

@@ -2,6 +2,7 @@
 
 import type { Html } from '../../../office/html.ts'
 import type { DeskElection } from '../../model/desk-election.ts'
+import { recoverTicks } from '../../model/paper/recovered.ts'
 import { takeRegisters } from '../../model/safekeeping/registers.ts'
 import { restoreVote } from '../../model/safekeeping/restore.ts'
 import { electionPage } from '../elections/election-page.ts'
@@ -68,16 +69,16 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
   const opened = await unlocked(request, 'registrar', form)
   if ('errors' in opened) return screenOf(request, election, opened.errors)
   const isTrusted = form.text('trust') === 'yes'
-  return restoring(request, uuid, () =>
-    'bytes' in given
-      ? restoreVote(request, election, given.bytes, opened.key, isTrusted)
-      : takeRegisters(request, election, {
-          ...given,
-          named: uuid,
-          registrar: opened.key.publicKey,
-          isTrusted,
-        }),
-  )
+  return restoring(request, uuid, async () => {
+    if ('bytes' in given) return restoreVote(request, election, given.bytes, opened.key, isTrusted)
+    await takeRegisters(request, election, {
+      ...given,
+      named: uuid,
+      registrar: opened.key.publicKey,
+      isTrusted,
+    })
+    await recoverTicks(request, election.voteId)
+  })
 }
 
 /** Waits for `restore`, and leads to the vote's tasks, or to this page with the error. */

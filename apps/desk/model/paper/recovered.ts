@@ -1,0 +1,53 @@
+/** Brings a restored desk's ticks back from the network, so that it gives no voter a second paper ballot. */
+
+import { fromHex, toHex } from '../../../../core/base/index.ts'
+import { takesStrikes } from '../../../../core/ledger/index.ts'
+import { credentialIn } from '../../../office/register/codes/voter-register.ts'
+import { struckKeys } from '../../../office/register/turnout/double-votes.ts'
+import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
+import type { Desk } from '../desk.ts'
+import { latestUuid, recordsOf } from '../members.ts'
+import { type DeskElection, loadElection } from '../situation.ts'
+import { registerFor } from '../spares.ts'
+import { boxesOf } from './boxes.ts'
+import { copiesAmong, namedIn, refusedIn } from './copies.ts'
+import { isAmong } from './late.ts'
+import { paperPeopleOf } from './people.ts'
+import { struckOff, tickedIn } from './ticks.ts'
+import { withUnstrikesSeen } from './unstrike.ts'
+
+/** Ticks off the voters whose strikes are made. Does nothing while a ballot paper's register is missing. */
+export async function recoverTicks(desk: Desk, voteId: string): Promise<void> {
+  const election = await loadElection(desk, await latestUuid(desk.network!, voteId), true)
+  const records = election ? recordsOf(election) : []
+  if (!election || !records.some((one) => takesStrikes(one) && namedIn(one) > 0)) return
+  for (const one of election.papers ? records : [])
+    if (one.roll && !(await registerFor(election, one))) return
+  const struck = await struckVoters(desk, election)
+  await paperFileOf(election.folder).change((file) => {
+    const [isTicked, refused] = [tickedIn(file), Object.fromEntries(refusedIn(file))]
+    const lost = struck
+      .filter((voter) => !isTicked(voter))
+      .map(({ copies, ...voter }) =>
+        election.papers ? { ...voter, copies: { ...refused, ...copies } } : voter,
+      )
+    return withUnstrikesSeen(struckOff(file, lost), records)
+  })
+}
+
+/** A line says nothing about a corrected paper that lacks the voter's strike, so the clerk decides on it. */
+async function struckVoters({ network }: Desk, election: DeskElection): Promise<readonly KnownVoter[]> {
+  const { client } = await network!.connection()
+  const boxes = await boxesOf(election)
+  const keys = await Promise.all(boxes.map(({ read }) => struckKeys(client, read.record.draft.uuid)))
+  return ((await paperPeopleOf(election)) ?? []).flatMap(({ name, about, credential, isTicket }) => {
+    const voter = { name, about, credential, ...(isTicket && { isTicket }) }
+    const isStruck = boxes.map((box, i) => {
+      const key = credentialIn(box, fromHex(credential)!)
+      return key && isAmong(keys[i]!, { ...voter, credential: toHex(key) })
+    })
+    if (!isStruck.includes(true)) return []
+    const settled = boxes.filter((_, i) => isStruck[i] !== false).map(({ read }) => read.record)
+    return { ...voter, copies: Object.fromEntries(copiesAmong(settled).map((id) => [id, 'yes' as const])) }
+  })
+}

@@ -12,9 +12,9 @@ import {
   type Transaction,
   type TransactionOf,
 } from '../../core/ledger/index.ts'
-import { ACT_TEXTS } from '../compiled/acts.ts'
 import type { CertifiedGenesis } from '../types.ts'
-import { reasonText, requestText } from './changes.ts'
+import { requestPhrase } from './changes.ts'
+import { type ActPhrase, entriesPhrase, inAttempt, phrase, worded } from './phrases.ts'
 import { actFields, type SignatureTransaction, signatureIn } from './registrars.ts'
 import type { Act, Actor, ActTransaction } from './types.ts'
 
@@ -31,36 +31,33 @@ export interface Registers {
 
 /** Returns the act that a transaction represents. `id` is the transaction's id in hexadecimal. */
 export function actOf(transaction: ActTransaction, id: string, height: number, registers: Registers): Act {
-  const act = (office: Actor['office'], key: Uint8Array, text: string, more: Partial<Act> = {}): Act => {
+  const act = (office: Actor['office'], key: Uint8Array, told: ActPhrase, more: Partial<Act> = {}): Act => {
     const by = actorOf(office, key, height, registers)
-    return { kind: transaction.kind, text, by, height, transaction: id, ...more }
+    return { kind: transaction.kind, ...worded(told), by, height, transaction: id, ...more }
   }
-  const step = (text: string): Act => {
+  const step = (told: ActPhrase): Act => {
     const { attempt, trustee } = transaction as Extract<Transaction, { readonly attempt: number }>
-    return act('trustee', trustee, `${text}${inAttempt(attempt)}`, { attempt })
+    return act('trustee', trustee, inAttempt(told, attempt), { attempt })
   }
   switch (transaction.kind) {
     case 'draft':
-      return act('administrator', transaction.administrator, ACT_TEXTS.draft)
+      return act('administrator', transaction.administrator, phrase('draft'))
     case 'rollChunk': {
       const { registrar, rollHash, index, count, entries } = transaction
-      const what = count === 1 ? 'a roll' : `part ${index + 1} of ${count} of a roll`
       const { hasSpares } = registers
       const part = { hash: toHex(rollHash), index, voters: entries.length }
       const roll = hasSpares ? { ...part, hasSpares: true as const } : part
-      return act(
-        'registrar',
-        registrar,
-        `published ${what}, with ${counted(entries.length, hasSpares ? 'code' : 'voter')}`,
-        {
-          roll,
-        },
-      )
+      const values = { entries: entriesPhrase(entries.length, hasSpares) }
+      const told =
+        count === 1
+          ? phrase('roll', values)
+          : phrase('rollPart', { ...values, part: index + 1, parts: count })
+      return act('registrar', registrar, told, { roll })
     }
     case 'rollSignature':
       return act('registrar', transaction.registrar, ...signatureAct(transaction))
     case 'returnKey':
-      return act('registrar', transaction.registrar, ACT_TEXTS.returnKey)
+      return act('registrar', transaction.registrar, phrase('returnKey'))
     case 'rollStrike':
     case 'ticketStrike':
     case 'change':
@@ -72,66 +69,62 @@ export function actOf(transaction: ActTransaction, id: string, height: number, r
       return act(office, transaction.registrar, ...registrarAct(transaction, registers.draft))
     }
     case 'paperTotals': {
-      const [text] = registrarAct(transaction, registers.draft)
-      return act('registrar', transaction.registrar, text, { number: transaction.number })
+      const [told] = registrarAct(transaction, registers.draft)
+      return act('registrar', transaction.registrar, told, { number: transaction.number })
     }
     case 'ticketShuffle': {
       const { trustee, batch, tickets } = transaction
-      const text = `shuffled batch ${batch} of the tickets of voters who voted on paper`
-      return act('trustee', trustee, text, { batch, ...(tickets.length > 0 && { tickets: tickets.length }) })
+      const told = phrase('ticketShuffle', { batch })
+      return act('trustee', trustee, told, { batch, ...(tickets.length > 0 && { tickets: tickets.length }) })
     }
     case 'ticketDecryption': {
       const { trustee, batch, credentials } = transaction
       const struck = credentials.map(toHex)
-      const part = `decrypted its part of batch ${batch} of the tickets of voters who voted on paper`
+      const part = phrase('ticketDecryption', { batch })
       if (struck.length === 0) return act('trustee', trustee, part, { batch })
-      const text = `${part}, which named ${counted(struck.length, 'credential')} to be struck off`
-      return act('trustee', trustee, text, { batch, struck })
+      const told = phrase('ticketsOpened', { act: part, codes: struck.length })
+      return act('trustee', trustee, told, { batch, struck })
     }
     case 'draftWithdrawal':
       return act(
         'administrator',
         transaction.administrator,
-        `${ACT_TEXTS.draftWithdrawal}. ${reasonText(transaction.reason)}`,
+        phrase('draftWithdrawal', { reason: { statedReason: transaction.reason } }),
       )
     case 'partialDecryption':
-      return act('trustee', transaction.trustee, ACT_TEXTS.partialDecryption)
+      return act('trustee', transaction.trustee, phrase('partialDecryption'))
     case 'mixingPart': {
       const { trustee, hash, index, step } = transaction
-      const text = 'published a part of a shuffle or decryption of the ballots'
-      return act('trustee', trustee, text, { work: { hash: toHex(hash), index, ...(step && { step }) } })
+      const told = phrase('mixingPart')
+      return act('trustee', trustee, told, { work: { hash: toHex(hash), index, ...(step && { step }) } })
     }
     case 'ceremonyCertificate':
-      return step(ACT_TEXTS.ceremonyCertificate)
     case 'ceremonyCommitment':
-      return step(ACT_TEXTS.ceremonyCommitment)
     case 'ceremonyDealing':
-      return step(ACT_TEXTS.ceremonyDealing)
     case 'ceremonyKey':
-      return step(ACT_TEXTS.ceremonyKey)
     case 'trusteeKey':
-      return step(ACT_TEXTS.trusteeKey)
+      return step(phrase(transaction.kind))
     case 'ceremonyComplaint': {
-      const accused = allTrustees(registers.draft)[transaction.dealer]?.name ?? 'somebody'
-      return step(`complained that ${accused} had dealt it a bad share`)
+      const accused = allTrustees(registers.draft)[transaction.dealer]?.name ?? ''
+      return step(phrase('ceremonyComplaint', { dealer: accused }))
     }
     case 'evidence': {
       const { height: contradicted } = transaction.slot
-      const text = `contradicted itself as a validator at height ${contradicted}: the evidence is on the chain`
-      return act('validator', transaction.validator, text)
+      const told = phrase('evidence', { height: contradicted })
+      return act('validator', transaction.validator, told)
     }
     default:
       return unreachable(transaction)
   }
 }
 
-type Told = readonly [text: string, more: Partial<Act>]
+type Told = readonly [told: ActPhrase, more: Partial<Act>]
 
 function signatureAct({ rollHash, spares = [], fingerprint }: TransactionOf<'rollSignature'>): Told {
   const roll = { hash: toHex(rollHash), ...(fingerprint && { fingerprint: toHex(fingerprint) }) }
-  if (spares.length === 0) return [ACT_TEXTS.rollSignature, { roll }]
+  if (spares.length === 0) return [phrase('rollSignature'), { roll }]
   return [
-    `${ACT_TEXTS.rollSignature}, with ${counted(spares.length, 'spare code')}`,
+    phrase('rollSignatureWithSpares', { spares: spares.length }),
     { roll: { ...roll, spares: spares.length } },
   ]
 }
@@ -141,27 +134,24 @@ function registrarAct(transaction: SignatureTransaction, draft: ElectionDraft): 
   if (isStrike(act)) return strikeAct(act, isRetraction)
   const request = terms && { request: { ...actFields(act), ...terms } }
   const { reason = '', elections = 1 } = terms ?? {}
-  const what = `a request${elections > 1 ? ` for ${elections} elections` : ''}: ${requestText(act, reason, draft)}`
-  if (isRetraction) return [`retracted its signature under ${what}`, { kind: 'retraction', ...request }]
+  const values = { elections, request: requestPhrase(act, reason, draft) }
+  if (isRetraction) return [phrase('retraction', values), { kind: 'retraction', ...request }]
   if (act.kind === 'totals')
-    return [
-      `stated the count of ${counted(act.totals.ballots, 'paper ballot')}`,
-      { kind: 'paperTotals', ...request },
-    ]
-  return [`signed ${what}`, { kind: isPlanChange(act) ? 'change' : 'request', ...request }]
+    return [phrase('paperTotals', { ballots: act.totals.ballots }), { kind: 'paperTotals', ...request }]
+  return [phrase('request', values), { kind: isPlanChange(act) ? 'change' : 'request', ...request }]
 }
 
 function strikeAct({ kind, voters }: Strike, isRetraction: boolean): Told {
-  const some = counted(voters.length, 'voter')
+  const some = { voters: voters.length }
   const tickets = voters.length
   if (isRetraction)
     return [
-      `retracted its strikes of ${some}, unless they had enough signatures`,
+      phrase('strikeRetraction', some),
       { kind: 'strikeRetraction', ...(kind === 'strike' ? { retracted: voters.map(toHex) } : { tickets }) },
     ]
   return kind === 'strike'
-    ? [`struck off ${some} who voted on paper`, { kind: 'rollStrike', struck: voters.map(toHex) }]
-    : [`named ${some} who voted on paper by their tickets, to be struck off`, { kind, tickets }]
+    ? [phrase('rollStrike', some), { kind: 'rollStrike', struck: voters.map(toHex) }]
+    : [phrase('ticketStrike', some), { kind, tickets }]
 }
 
 /**
@@ -180,14 +170,4 @@ function actorOf(
       ? allTrustees(draft).find((trustee) => toHex(trustee.publicKey) === publicKey)?.name
       : genesis.nameOf(office, key, height)
   return { office, name: name ?? publicKey.slice(0, 16), publicKey }
-}
-
-/** Returns a suffix such as ` (attempt 2)` for a key ceremony; empty for the first attempt. */
-export function inAttempt(attempt: number): string {
-  return attempt === 1 ? '' : ` (attempt ${attempt})`
-}
-
-/** Returns a number with its noun in singular or plural: `1 voter`, `2 voters`. */
-export function counted(number: number | bigint, noun: string): string {
-  return `${number} ${noun}${BigInt(number) === 1n ? '' : 's'}`
 }

@@ -1,4 +1,4 @@
-/** Words the requests of registrars for an election's records. */
+/** Describes the requests of registrars for an election's records. */
 import {
   type ElectionDraft,
   type ElectionRecord,
@@ -6,27 +6,27 @@ import {
   madeChanges,
   provisionsOf,
 } from '../../core/ledger/index.ts'
-import { changeText, ENGLISH_CHANGES } from '../changes/index.ts'
 import { answerNames } from '../rules/index.ts'
+import { type PhraseValue, phrase } from './phrases.ts'
 
 /** Names an act. The reason comes last, because it is the signer's own text. */
-export function requestText(act: LedgerAct, reason: string, draft: ElectionDraft): string {
-  const named = changeText(act, draft, { ...ENGLISH_CHANGES, timeZone: 'UTC' }) + detailsOf(act, draft)
-  return reason === '' ? named : `${named}. ${reasonText(reason)}`
+export function requestPhrase(act: LedgerAct, reason: string, draft: ElectionDraft): PhraseValue {
+  const request = withDetails(act, draft)
+  return reason === '' ? request : phrase('withReason', { request, reason: { statedReason: reason } })
 }
 
-function detailsOf(act: LedgerAct, { questions }: ElectionDraft): string {
-  if (act.kind === 'unstrike') return ` (voters: ${act.voters.length + act.tickets.length})`
-  if (act.kind !== 'declare') return ''
-  const lots = act.lots.map(({ question, order }) => {
+function withDetails(act: LedgerAct, { questions }: ElectionDraft): PhraseValue {
+  let request: PhraseValue = { change: act, questions }
+  if (act.kind === 'unstrike')
+    return phrase('withVoters', { request, voters: act.voters.length + act.tickets.length })
+  if (act.kind !== 'declare') return request
+  if (act.acceptsDifference) request = phrase('withDifference', { request })
+  for (const { question, order } of act.lots) {
     const names = answerNames(questions[question]!)
-    return `, with a lot in question ${question + 1}: ${order.map((answer) => `“${names[answer]}”`).join(' before ')}`
-  })
-  return (act.acceptsDifference ? ', accepting its uncertain ballots' : '') + lots.join('')
-}
-
-export function reasonText(reason: string): string {
-  return ENGLISH_CHANGES.changes.reason({ reason })
+    const items = order.map((answer) => phrase('quoted', { name: names[answer] ?? '' }))
+    request = phrase('withLot', { request, question: question + 1, order: { items, joinedBy: 'before' } })
+  }
+  return request
 }
 
 /** Whether the draft provides for changes, or the election was cancelled. */

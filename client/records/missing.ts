@@ -24,7 +24,6 @@ import {
   registrarsOf,
 } from '../../core/ledger/index.ts'
 import type { CertifiedElection } from '../types.ts'
-import { counted } from './acts.ts'
 import { workParts } from './mixing.ts'
 import { agreementsIn, seatOfAuthor } from './registrars.ts'
 import type { Act, ActKind } from './types.ts'
@@ -236,4 +235,8 @@ function rollParts({ roll }: ElectionRecord, acts: readonly Act[]): readonly str
   }
   const missing = roll.voters - [...parts.values()].reduce((sum, voters) => sum + voters, 0)
   return missing === 0 ? [] : [`parts of the roll with ${counted(missing, 'voter')}`]
+}
+
+function counted(number: number, noun: string): string {
+  return `${number} ${noun}${number === 1 ? '' : 's'}`
 }

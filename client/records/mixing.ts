@@ -16,6 +16,7 @@ import {
   statusOf,
 } from '../../core/ledger/index.ts'
 import type { ElectionWithCeremony } from '../types.ts'
+import { type ActPhrase, phrase, worded } from './phrases.ts'
 import type { Act } from './types.ts'
 
 interface Work {
@@ -131,21 +132,17 @@ export function joinedWork(election: ElectionWithCeremony, acts: readonly Act[])
     if (work === undefined) return [act]
     const publication = byLastPart.get(act)
     if (publication === undefined) return []
-    const { length } = publication.parts
-    const inParts = length === 1 ? '' : `, in ${length} parts`
+    const parts = publication.parts.length
+    const inParts = (act: ActPhrase) => worded(parts === 1 ? act : phrase('inParts', { act, parts }))
     const standing = standings.get(publication)
-    if (standing === 'shuffle') return [{ ...rest, kind: 'shuffled', text: `shuffled the ballots${inParts}` }]
-    if (standing === 'decryption')
-      return [{ ...rest, kind: 'decrypted', text: `decrypted its part of the shuffled ballots${inParts}` }]
-    if (standing === 'going-on' && election.record.review !== undefined)
-      return [{ ...rest, text: 'announced a shuffle or decryption that the validators have yet to verify' }]
-    const parts = length === 1 ? 'the first part' : `${length} parts`
-    const others = statusOf(election.record) === 'decrypting' ? 'others are to follow' : 'the rest never came'
-    const text =
-      standing === 'going-on'
-        ? `published ${parts} of a shuffle or decryption; ${others}`
-        : `published a shuffle or decryption that does not count${inParts}`
-    return [{ ...rest, text }]
+    if (standing === undefined) return [{ ...rest, ...inParts(phrase('workRejected')) }]
+    if (standing !== 'going-on') {
+      const kind = standing === 'shuffle' ? 'shuffled' : 'decrypted'
+      return [{ ...rest, kind, ...inParts(phrase(kind)) }]
+    }
+    const isAwaited = statusOf(election.record) === 'decrypting'
+    const told = election.record.review ? phrase('workAnnounced') : phrase('workBegun', { parts, isAwaited })
+    return [{ ...rest, ...worded(told) }]
   })
 }
 
@@ -154,11 +151,7 @@ export function faultOfMixing(
   draft: ElectionDraft,
   place: number,
   { kind, times }: Mixing['faults'][number],
-): string {
-  const name = allTrustees(draft)[place]?.name ?? 'A trustee'
-  const often = times === 1 ? '' : ` (${times} times)`
-  if (kind === 'silent') return `${name} did not shuffle the ballots in its turn, and was passed over${often}`
-  return kind === 'false-shuffle'
-    ? `The shuffle of ${name} was false, so it was passed over${often}`
-    : `The decryption of ${name} was false, and does not count${often}`
+): ActPhrase {
+  const act = phrase(kind, { name: allTrustees(draft)[place]?.name ?? '' })
+  return times === 1 ? act : phrase('repeated', { act, times })
 }

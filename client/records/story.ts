@@ -12,7 +12,7 @@ import {
   type CeremonyFault,
   closingOf,
   type ElectionRecord,
-  faultText,
+  faultCause,
   hasCountBegun,
   hasFinalTally,
   isRoster,
@@ -24,12 +24,12 @@ import {
   statusOf,
   successionsOf,
 } from '../../core/ledger/index.ts'
-import { ACT_TEXTS } from '../compiled/acts.ts'
+import { storedCause } from '../causes/index.ts'
 import type { CertifiedElection } from '../types.ts'
-import { counted, inAttempt } from './acts.ts'
-import { isChangeable, requestText } from './changes.ts'
+import { isChangeable, requestPhrase } from './changes.ts'
 import { accuserOf } from './missing.ts'
 import { faultOfMixing, joinedWork } from './mixing.ts'
+import { type ActPhrase, inAttempt, phrase, worded } from './phrases.ts'
 import { type Agreement, agreementsIn, seatOfAuthor } from './registrars.ts'
 import type { Act } from './types.ts'
 
@@ -74,11 +74,11 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
   const { record, ceremony } = read
   const { roll, board, voted } = record
   const placed: Placed[] = acts.map((act, order) => ({ act, order }))
-  const add = (kind: Act['kind'], text: string, place: number): void => {
-    placed.push(after(acts, place, kind, text))
+  const add = (kind: Act['kind'], told: ActPhrase, place: number): void => {
+    placed.push(after(acts, place, kind, told))
   }
-  const addAt = (kind: Act['kind'], text: string, height: number | undefined): void => {
-    placed.push(before(acts, height, kind, text))
+  const addAt = (kind: Act['kind'], told: ActPhrase, height: number | undefined): void => {
+    placed.push(before(acts, height, kind, told))
   }
   const hash = roll && toHex(roll.hash)
   const lastSignature = acts.findLastIndex((act) => act.kind === 'rollSignature' && act.roll?.hash === hash)
@@ -91,37 +91,36 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
   const returnKey = acts.findIndex(({ kind }) => kind === 'returnKey')
   const whenReady = Math.max(lastPart, lastSignature, returnKey)
   const isExchange = exchangeIn(record.draft.questions) !== undefined
-  const voting = isExchange ? 'exchange' : 'voting'
+  const opened = phrase(isExchange ? 'exchangeOpened' : 'opened')
 
   placed.push(...ceremony.faults.map((fault) => leftOut(read, acts, fault)))
-  if (ceremony.step === 'done') add('keyMade', ACT_TEXTS.keyMade, lastPart)
-  if (roll !== undefined) add('rollAccepted', rollText(roll, acts[lastSignature]), lastSignature)
-  if (record.electionKey !== undefined) add('frozen', ACT_TEXTS.frozen, whenReady)
+  if (ceremony.step === 'done') add('keyMade', phrase('keyMade'), lastPart)
+  if (roll !== undefined) add('rollAccepted', rollPhrase(roll, acts[lastSignature]), lastSignature)
+  if (record.electionKey !== undefined) add('frozen', phrase('frozen'), whenReady)
   const changes = agreedEvents(record, acts)
   placed.push(...changes)
   const byHand = changes.find(({ act }) => act.request?.kind === 'open')
-  if (byHand !== undefined) add('opened', `The ${voting} began`, Math.floor(byHand.order))
-  else if (board !== undefined) addAt('opened', `The ${voting} began`, turns.opening)
+  if (byHand !== undefined) add('opened', opened, Math.floor(byHand.order))
+  else if (board !== undefined) addAt('opened', opened, turns.opening)
   if (board !== undefined && turns.closing !== undefined)
-    placed.push(...countEvents(read, acts, turns, voting))
+    placed.push(...countEvents(read, acts, turns, isExchange))
   if (record.result !== undefined)
-    add(
-      'tallied',
-      'Enough trustees had decrypted: ' +
-        `${isExchange ? `${counted(voted, 'credential')} were exchanged` : 'the result was known'}`,
-      lastDecryption,
-    )
+    add('tallied', isExchange ? phrase('exchanged', { codes: voted }) : phrase('tallied'), lastDecryption)
   if (turns.closing !== undefined && roll !== undefined && isRoster(record))
-    addAt('meetingEnded', ACT_TEXTS.meetingEnded, turns.closing)
+    addAt('meetingEnded', phrase('meetingEnded'), turns.closing)
   else if (statusOf(record) === 'abandoned') {
-    const text = `${ACT_TEXTS.abandoned}: ${record.reason ?? 'no reason is given'}`
+    const told = phrase('abandoned', { cause: storedCause(record) })
     const fault = endOf(ceremony)
-    if (board !== undefined) add('abandoned', text, lastDecryption)
-    else if (!wasGivenUp(read)) addAt('abandoned', text, turns.opening ?? turns.closing)
-    else if (fault === undefined) add('abandoned', text, whenReady)
+    if (board !== undefined && lastDecryption < 0) {
+      // The validators found no tally, and no act shows when.
+      const { act, order } = before(acts, turns.closing, 'abandoned', told)
+      placed.push({ act: { ...act, bound: 'earliest' }, order })
+    } else if (board !== undefined) add('abandoned', told, lastDecryption)
+    else if (!wasGivenUp(read)) addAt('abandoned', told, turns.opening ?? turns.closing)
+    else if (fault === undefined) add('abandoned', told, whenReady)
     else {
       const { act, order } = leftOut(read, acts, fault)
-      placed.push({ act: { ...act, kind: 'abandoned', text }, order })
+      placed.push({ act: { ...act, kind: 'abandoned', ...worded(told) }, order })
     }
   }
   if (statusOf(record) === 'failed') placed.push(failure(record, acts, turns))
@@ -129,22 +128,23 @@ export function storyOf(read: CertifiedElection, all: readonly Act[], turns: Tur
   return isChangeable(record) ? story.map(asChangeable) : story
 }
 
-/** The texts that replace those which say that nothing can change. */
-const CHANGEABLE: Readonly<Partial<Record<Act['kind'], string>>> = ACT_TEXTS.changeable
-
+/** Replaces the phrases which say that nothing can change. */
 function asChangeable(act: Act): Act {
-  const text = CHANGEABLE[act.kind]
-  return text === undefined ? act : { ...act, text, isChangeable: true }
+  if (act.kind !== 'draft' && act.kind !== 'frozen') return act
+  const told = phrase(act.kind === 'draft' ? 'changeableDraft' : 'changeableFrozen')
+  return { ...act, ...worded(told), isChangeable: true }
 }
 
-function rollText(
+function rollPhrase(
   { signers, voters }: NonNullable<ElectionRecord['roll']>,
   signature: Act | undefined,
-): string {
+): ActPhrase {
   const spares = signature?.roll?.spares ?? 0
-  const accepted = `The roll was accepted, signed by ${counted(signers.length, 'registrar')}`
-  const text = `${accepted}: ${counted(voters - spares, 'voter')}`
-  return spares === 0 ? text : `${text} and ${counted(spares, 'spare code')}`
+  const entries =
+    spares === 0
+      ? phrase('voters', { voters })
+      : phrase('votersAndSpares', { voters: voters - spares, spares })
+  return phrase('rollAccepted', { signers: signers.length, entries })
 }
 
 /** Returns the events of the closing and of the count's beginning. They are one if the count did not wait. */
@@ -152,21 +152,21 @@ function countEvents(
   read: CertifiedElection,
   acts: readonly Act[],
   { closing, count = closing }: Turns,
-  voting: string,
+  isExchange: boolean,
 ): readonly Placed[] {
   const { record } = read
   const { ballots, voted, mixing, ending } = record
-  const ended = `The ${voting} ended with ${counted(ballots, 'ballot')}`
-  const held = before(acts, closing, 'held', `${ended}; no count began`)
+  const ended = phrase(isExchange ? 'exchangeEnded' : 'ended', { ballots })
+  const held = before(acts, closing, 'held', phrase('held', { act: ended }))
   const hasBegun = ending ? ending.count !== undefined : hasCountBegun(record) || hasFinalTally(record)
   if (!hasBegun) return [held]
   // Until the tally is final, more voters can still be struck off by their tickets.
-  const fixed = mixing === undefined ? 'their encrypted sum was fixed' : 'these were fixed'
-  const counting = hasFinalTally(record) ? `, of which ${voted} count; ${fixed}` : ''
-  const begun = `${ACT_TEXTS.countBegun} with ${counted(ballots, 'ballot')}${counting}`
+  const fixed = (act: ActPhrase): ActPhrase =>
+    hasFinalTally(record) ? phrase(mixing === undefined ? 'sumFixed' : 'ballotsFixed', { act, voted }) : act
+  const begun = fixed(phrase('countBegun', { ballots }))
   const own =
     count === closing
-      ? [before(acts, closing, 'closed', ended + counting)]
+      ? [before(acts, closing, 'closed', fixed(ended))]
       : [held, before(acts, count, 'countBegun', begun)]
   return [...own, ...sealing(record, acts, count), ...passedOver(read, acts, count ?? 0)]
 }
@@ -175,27 +175,27 @@ function countEvents(
 function sealing(record: ElectionRecord, acts: readonly Act[], count: number | undefined): readonly Placed[] {
   const { sealed } = record.reconciliation ?? {}
   if (sealed === undefined) return []
-  const text = `${ACT_TEXTS.sealed}: ${sealed.ballots} of the ${provisionsOf(record).leastBallots} that are needed`
-  const atCount = before(acts, count, 'sealed', text)
+  const told = phrase('sealed', { ballots: sealed.ballots, least: provisionsOf(record).leastBallots ?? 0 })
+  const atCount = before(acts, count, 'sealed', told)
   const opened = acts.findLastIndex(({ kind }) => kind === 'ticketDecryption')
   if (opened < atCount.order) return [atCount]
-  const { act, order } = after(acts, opened, 'sealed', text)
+  const { act, order } = after(acts, opened, 'sealed', told)
   return [{ act: { ...act, bound: 'earliest' }, order }]
 }
 
 /** Returns the event that ends a failed count. Some causes leave no trace of their block. */
 function failure(record: ElectionRecord, acts: readonly Act[], turns: Turns): Placed {
-  const text = `${ACT_TEXTS.failed}: ${record.reason}`
-  if (turns.timeout !== undefined) return before(acts, turns.timeout, 'failed', text)
+  const told = phrase('failed', { cause: storedCause(record) })
+  if (turns.timeout !== undefined) return before(acts, turns.timeout, 'failed', told)
   const givenUp = agreementsIn(record, acts)
     .find(({ act }) => act.kind === 'cancel')
     ?.places.at(-1)
-  if (givenUp !== undefined) return after(acts, givenUp, 'failed', text)
+  if (givenUp !== undefined) return after(acts, givenUp, 'failed', told)
   // A failed election still takes successions, retractions and evidence.
   const last = acts.findLastIndex(({ kind }) => !['request', 'retraction', 'evidence'].includes(kind))
   const [afterAct, atTurn] = [
-    after(acts, last, 'failed', text),
-    before(acts, turns.count ?? turns.closing, 'failed', text),
+    after(acts, last, 'failed', told),
+    before(acts, turns.count ?? turns.closing, 'failed', told),
   ]
   const { act, order } = afterAct.order > atTurn.order ? afterAct : atTurn
   return { act: { ...act, bound: 'earliest' }, order }
@@ -211,39 +211,41 @@ function agreedEvents(record: ElectionRecord, acts: readonly Act[]): readonly Pl
     // The last signature of a seat is the one that counts. An earlier one is that of a predecessor.
     const bySeat = new Map(signatures.map((act) => [seatOfAuthor(record, act), act.by!.name]))
     const names = [...bySeat].flatMap(([seat, name]) => (signers.includes(seat) ? [name] : []))
-    const { act, order } = after(acts, last, ...agreedText(record, agreement, names.join(' and ')))
+    const { act, order } = after(acts, last, ...agreedPhrase(record, agreement, names))
     return [{ act: { ...act, request: acts[last]!.request! }, order }]
   })
 }
 
-function agreedText(
+function agreedPhrase(
   record: ElectionRecord,
   { act, terms: { reason = '' }, hadBallot }: Agreement,
-  names: string,
-): readonly [Act['kind'], string] {
+  signers: readonly string[],
+): readonly [Act['kind'], ActPhrase] {
+  const names = { items: signers, joinedBy: 'and' } as const
   switch (act.kind) {
     case 'release':
-      return ['released', `${names} released the count`]
+      return ['released', phrase('released', { names })]
     case 'totals':
-      return [
-        'totalsAgreed',
-        `${names} agreed on the count of ${counted(act.totals.ballots, 'paper ballot')}`,
-      ]
+      return ['totalsAgreed', phrase('totalsAgreed', { names, ballots: act.totals.ballots })]
     case 'declare':
-      return ['declared', `${names} made the result final: ${requestText(act, reason, record.draft)}`]
+      return ['declared', phrase('declared', { names, request: requestPhrase(act, reason, record.draft) })]
     case 'succeed': {
       const { name } = successionsOf(record).find(
         ({ office, joining }) => office === act.office && equalBytes(joining, act.joining),
       )!
       return [
         'succeeded',
-        `${name} took the seat of a former ${act.office}, as signed by ${names || 'the administrator'}`,
+        phrase('succeeded', {
+          name,
+          office: phrase(act.office),
+          names: signers.length > 0 ? names : phrase('theAdministrator'),
+        }),
       ]
     }
     default: {
-      const usual = hadBallot ? 'took a ballot out of the count' : 'took effect'
-      const effect = act.kind === 'cancel' && isVoided(record) ? 'voided the result' : usual
-      return ['changed', `A change signed by ${names} ${effect}: ${requestText(act, reason, record.draft)}`]
+      const usual = hadBallot ? 'tookBallot' : 'changed'
+      const effect = act.kind === 'cancel' && isVoided(record) ? 'voided' : usual
+      return ['changed', phrase(effect, { names, request: requestPhrase(act, reason, record.draft) })]
     }
   }
 }
@@ -258,12 +260,12 @@ function leftOut({ record }: CertifiedElection, acts: readonly Act[], fault: Cer
   const { attempt } = fault
   // The ceremony cannot continue without a mandatory trustee.
   const isMandatory = fault.place < record.draft.mandatoryTrustees.length
-  const outcome = isMandatory ? 'which ended' : 'and was left out of'
-  const text = `${faultText(record.draft, fault)}, ${outcome} the key ceremony${inAttempt(attempt)}`
+  const outcome = isMandatory ? 'endedCeremony' : 'leftOut'
+  const told = inAttempt(phrase(outcome, { fault: faultCause(record.draft, fault) }), attempt)
   const last = acts.findLastIndex((act) => act.kind === 'draft' || (act.attempt ?? attempt + 1) <= attempt)
   const next = acts.findIndex((act) => act.attempt === attempt + 1)
-  if (accuserOf(fault) !== undefined) return after(acts, last, 'leftOut', text)
-  const { act, order } = after(acts, next < 0 ? last : next, 'leftOut', text)
+  if (accuserOf(fault) !== undefined) return after(acts, last, 'leftOut', told)
+  const { act, order } = after(acts, next < 0 ? last : next, 'leftOut', told)
   return next < 0
     ? { act: { ...act, bound: 'earliest' }, order }
     : { act: { ...act, bound: 'latest' }, order: next - 0.5 }
@@ -285,14 +287,14 @@ function passedOver(
   const whileShuffling = mixing?.turn === 0 ? acts.slice(0, lastShuffle + 1) : acts
   return (mixing?.faults ?? []).map((fault) => {
     const place = placeOfOwner(draft, ceremony, fault.owner)
-    const text = faultOfMixing(draft, place, fault)
+    const told = faultOfMixing(draft, place, fault)
     const author = toHex(allTrustees(draft)[place]?.publicKey ?? new Uint8Array())
     const earlier = fault.kind === 'false-shuffle' ? whileShuffling : acts
     const cause = earlier.findLastIndex(({ kind, by }) => kind === 'mixingPart' && by?.publicKey === author)
-    if (fault.kind !== 'silent' && cause >= 0) return after(acts, cause, 'passedOver', text)
+    if (fault.kind !== 'silent' && cause >= 0) return after(acts, cause, 'passedOver', told)
     const next = acts.findIndex((act) => act.height >= closing)
     return {
-      act: { kind: 'passedOver', text, height: closing, bound: 'earliest' },
+      act: { kind: 'passedOver', ...worded(told), height: closing, bound: 'earliest' },
       order: next < 0 ? acts.length + 0.1 : next - 0.4,
     }
   })
@@ -319,15 +321,20 @@ function endOf({ attempt, faults }: CertifiedElection['ceremony']): CeremonyFaul
 }
 
 /** Returns an event that is sorted directly after the act that caused it, in the same block. */
-function after(acts: readonly Act[], place: number, kind: Act['kind'], text: string): Placed {
+function after(acts: readonly Act[], place: number, kind: Act['kind'], told: ActPhrase): Placed {
   const cause = acts[place]
   assert(cause !== undefined, 'what follows from an act has that act before it')
-  return { act: { kind, text, height: cause.height }, order: place + 0.1 }
+  return { act: { kind, ...worded(told), height: cause.height }, order: place + 0.1 }
 }
 
 /** Returns an event that the clock causes, such as the opening. It comes before all acts of its block. */
-function before(acts: readonly Act[], height: number | undefined, kind: Act['kind'], text: string): Placed {
+function before(
+  acts: readonly Act[],
+  height: number | undefined,
+  kind: Act['kind'],
+  told: ActPhrase,
+): Placed {
   assert(height !== undefined, 'the first block of a time was found')
   const next = acts.findIndex((act) => act.height >= height)
-  return { act: { kind, text, height }, order: next < 0 ? acts.length : next - 0.5 }
+  return { act: { kind, ...worded(told), height }, order: next < 0 ? acts.length : next - 0.5 }
 }

@@ -1,4 +1,6 @@
 /** Shortens the list of an election's acts for display. */
+
+import { entriesPhrase, phrase, worded } from './phrases.ts'
 import type { Act } from './types.ts'
 
 /**
@@ -32,12 +34,11 @@ export function actsForPeople(acts: readonly Act[]): readonly Act[] {
       (sum, { roll, struck, tickets }) => sum + (roll?.voters ?? struck?.length ?? tickets ?? 0),
       0,
     )
-    const entries = act.roll?.hasSpares ? 'codes' : 'voters'
-    const text =
-      act.kind !== 'rollChunk'
-        ? `${act.kind === 'rollStrike' ? 'struck off' : 'named'} ${voters} voters who voted on paper, ` +
-          `in ${run.length} lists, up to this block`
-        : `published ${run.length} parts of a roll, with ${voters} ${entries}, up to this block`
-    return [{ ...act, text }]
+    const strikes = phrase(act.kind === 'rollStrike' ? 'rollStrike' : 'ticketStrikes', { voters })
+    const told =
+      act.kind === 'rollChunk'
+        ? phrase('rollParts', { parts: run.length, entries: entriesPhrase(voters, act.roll?.hasSpares) })
+        : phrase('inLists', { act: strikes, lists: run.length })
+    return [{ ...act, ...worded(told) }]
   })
 }

@@ -25,6 +25,7 @@ import {
   statusOf,
   stepText,
 } from '../../core/ledger/index.ts'
+import { TEXTS, type Texts } from '../compiled/acts.ts'
 import { keyHolder, type Offices } from '../custody/holders.ts'
 import { holderText } from '../custody/index.ts'
 import type { ElectionWithCeremony } from '../types.ts'
@@ -128,55 +129,60 @@ export function roleText(election: ElectionWithCeremony, place: number): string 
     : `left out: ${faultText(record.draft, fault)} (attempt ${fault.attempt})`
 }
 
-/**
- * Says what a trustee has published or must publish in the current phase. Empty if there is nothing to say.
- */
+type PartKey = keyof Texts['parts']
+
+/** Words {@link trusteeParts} in English. */
 export function partText(election: ElectionWithCeremony, place: number): string {
+  return trusteeParts(election, place)
+    .map((key) => TEXTS.parts[key])
+    .join(', ')
+}
+
+/** Lists what a trustee has published or must publish in the current phase. */
+export function trusteeParts(election: ElectionWithCeremony, place: number): readonly PartKey[] {
   const { record, ceremony } = election
   const role = roleOf(election, place)
   const isAwaited = awaitedNow(election).includes(place)
   // A trustee that was left out of the election's ceremony can still hold a share of an exchange's key.
-  if (statusOf(record) === 'sorting' && isAwaited) return 'opening of tickets awaited'
-  if (role === 'left-out' || isVoid(record)) return ''
+  if (statusOf(record) === 'sorting' && isAwaited) return ['tickets']
+  if (role === 'left-out' || isVoid(record)) return []
   if (isSorted(record)) {
     const owner = ownerOf(record.draft, ceremony, place)
     const isIn = (given: readonly { readonly owner: number }[] = []): boolean =>
       given.some((one) => one.owner === owner)
-    const next = record.mixing?.turn ? 'shuffle' : 'partial decryption'
-    const parts = [
-      ...(isIn(record.mixing?.shuffles) ? ['has shuffled'] : []),
-      ...(isIn(record.decryptions) ? ['has decrypted'] : []),
-      ...(isAwaited ? [`${next} awaited`] : []),
-      ...(isIn(record.review?.waiting) ? [`${next} being verified`] : []),
-      ...(record.mixing?.faults ?? []).flatMap((fault) =>
-        fault.owner === owner ? [MIXING_FAULTS[fault.kind]] : [],
-      ),
-    ]
-    return parts.join(', ') || (record.mixing?.turn ? 'its turn has not come' : 'not needed')
+    const next = record.mixing?.turn ? 'shuffle' : 'decryption'
+    const parts: PartKey[] = []
+    if (isIn(record.mixing?.shuffles)) parts.push('shuffled')
+    if (isIn(record.decryptions)) parts.push('decrypted')
+    if (isAwaited) parts.push(next)
+    if (isIn(record.review?.waiting)) parts.push(`${next}InReview`)
+    for (const fault of record.mixing?.faults ?? [])
+      if (fault.owner === owner) parts.push(MIXING_FAULTS[fault.kind])
+    return parts.length > 0 ? parts : [record.mixing?.turn ? 'later' : 'notNeeded']
   }
   const part = role === 'mandatory' ? MANDATORY_PARTS[ceremony.step] : PARTS[ceremony.step]
-  return part === undefined ? '' : `${part} ${isAwaited ? 'awaited' : 'published'}`
+  return part === undefined ? [] : [`${part}${isAwaited ? 'Awaited' : 'Published'}`]
 }
 
-const MIXING_FAULTS: Readonly<Record<MixingFaultKind, string>> = {
-  silent: 'missed its turn to shuffle',
-  'false-shuffle': 'published a false shuffle',
-  'false-decryption': 'published a false decryption',
+const MIXING_FAULTS: Readonly<Record<MixingFaultKind, PartKey>> = {
+  silent: 'silent',
+  'false-shuffle': 'falseShuffle',
+  'false-decryption': 'falseDecryption',
 }
 
-const MANDATORY_PARTS: Readonly<Partial<Record<CeremonyStep, string>>> = {
+const MANDATORY_PARTS: Readonly<Partial<Record<CeremonyStep, 'commitment' | 'key'>>> = {
   commitments: 'commitment',
   dealings: 'key',
   keys: 'key',
   done: 'key',
 }
 
-const PARTS: Readonly<Record<CeremonyStep, string>> = {
+const PARTS: Readonly<Record<CeremonyStep, 'certificate' | 'commitment' | 'dealing' | 'share'>> = {
   certificates: 'certificate',
   commitments: 'commitment',
   dealings: 'dealing',
-  keys: 'key share',
-  done: 'key share',
+  keys: 'share',
+  done: 'share',
 }
 
 /**

@@ -3,6 +3,7 @@ import type { ElectionAct, Act as LedgerAct, Lot, Transaction } from '../../core
 import type { CertifiedHead } from '../../network/index.ts'
 import type { ReadAt } from '../api.ts'
 import type { CertifiedElection, CertifiedGenesis } from '../types.ts'
+import type { WordedPhrase } from './phrases.ts'
 
 /**
  * The transactions that an election's records show: its own transactions, and evidence against validators
@@ -49,13 +50,8 @@ export interface Actor {
 /**
  * One step in the history of an election: a transaction, or an event that follows from the ledger's rules.
  */
-export interface Act {
+export interface Act extends WordedPhrase {
   readonly kind: ActKind
-  /**
-   * Describes the act. The text continues a sentence that begins with the name in `by`; without `by`, it is a
-   * whole sentence.
-   */
-  readonly text: string
   readonly by?: Actor
   /** Height of the block that contains the act. */
   readonly height: number

@@ -32,13 +32,16 @@ const STAMP = `${TARGET}/inputs.txt`
  * into this folder.
  */
 const CLIENT_TARGET = 'client/compiled'
-const CLIENT_PARTS = ['changes', 'counting', 'custody', 'rules', 'verdict']
+const CLIENT_PARTS = ['acts', 'causes', 'changes', 'counting', 'custody', 'rules', 'verdict']
 
 /**
  * The sets of messages that are needed synchronously and so cannot be loaded with a dynamic import. Their
  * modules export all languages as `ALL_TEXTS`.
  */
 const EAGER_PARTS = ['letters', 'warnings']
+
+/** The parts that pages load on demand, and warnings need at once. `PART-eager.ts` has their `ALL_TEXTS`. */
+const ALSO_EAGER_PARTS = ['causes']
 
 const HEAD = '// Compiled from apps/locales/ by `npm run build:locales`. Do not edit.\n// @ts-nocheck\n'
 
@@ -80,8 +83,6 @@ export async function buildLocales(
     try {
       const compiled = compileMessages(Object.fromEntries(languages.map((one) => [one, filesIn(one)])))
       for (const [path, code] of modulesOf(part, compiled)) modules.set(path, HEAD + code)
-      if (part === 'results')
-        modules.set(`${CLIENT_TARGET}/acts.ts`, HEAD + actsModule(filesIn('en')[0]!.json))
     } catch (error) {
       problems.push((error as Error).message)
     }
@@ -126,30 +127,31 @@ function modulesOf(part: string, { type, code }: Compiled): ReadonlyMap<string, 
       `import type { Texts } from '../${part}.ts'\n${code[language]}`,
     )
 
-  const lines = [
+  const head = [
     "import type { Language } from '../languages.ts'",
     `import { TEXTS, type Texts } from '${english}'`,
     'export { TEXTS, type Texts }',
   ]
-  if (EAGER_PARTS.includes(part)) {
-    lines.push(
-      ...others.map((language) => `import { TEXTS as $${language} } from './${part}/${language}.ts'`),
-      'export const ALL_TEXTS: Readonly<Record<Language, Texts>> = {',
-      ...Object.keys(code)
-        .sort()
-        .map((language) => `${language}: ${language === 'en' ? 'TEXTS' : `$${language}`},`),
-      '}',
-    )
-  } else {
-    lines.push(
-      'const OTHERS = {',
-      ...others.map((language) => `${language}: () => import('./${part}/${language}.ts'),`),
-      '}',
-      'export async function loadTexts(language: Language): Promise<Texts> {',
-      "return language === 'en' ? TEXTS : (await OTHERS[language]()).TEXTS",
-      '}',
-    )
-  }
+  const eager = [
+    ...head,
+    ...others.map((language) => `import { TEXTS as $${language} } from './${part}/${language}.ts'`),
+    'export const ALL_TEXTS: Readonly<Record<Language, Texts>> = {',
+    ...Object.keys(code)
+      .sort()
+      .map((language) => `${language}: ${language === 'en' ? 'TEXTS' : `$${language}`},`),
+    '}',
+  ]
+  const lazy = [
+    ...head,
+    'const OTHERS = {',
+    ...others.map((language) => `${language}: () => import('./${part}/${language}.ts'),`),
+    '}',
+    'export async function loadTexts(language: Language): Promise<Texts> {',
+    "return language === 'en' ? TEXTS : (await OTHERS[language]()).TEXTS",
+    '}',
+  ]
+  if (ALSO_EAGER_PARTS.includes(part)) modules.set(`${TARGET}/${part}-eager.ts`, `${eager.join('\n')}\n`)
+  const lines = EAGER_PARTS.includes(part) ? eager : lazy
   return modules.set(`${TARGET}/${part}.ts`, `${lines.join('\n')}\n`)
 }
 
@@ -197,10 +199,4 @@ function filesBelow(folder: string, pattern: RegExp): readonly string[] {
 
 function contentOf(file: string): string | undefined {
   return existsSync(file) ? readFileSync(file, 'utf8') : undefined
-}
-
-/** Returns a module with the English sentences of acts. The client needs no other text of the observers' pages. */
-function actsModule(results: unknown): string {
-  const { acts, changeable } = (results as { records: Record<string, object> }).records
-  return `export const ACT_TEXTS = ${JSON.stringify({ ...acts, changeable })} as const\n`
 }

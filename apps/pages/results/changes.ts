@@ -1,4 +1,6 @@
 /** Says where an election stands after all changes of plans, and who made them. */
+
+import { storedCause, storedCauseText } from '../../../client/causes/index.ts'
 import {
   agreedActs,
   agreedHeading,
@@ -43,13 +45,17 @@ export function standingParts(words: Words, record: ElectionRecord): readonly Ch
 
 function standingLines(words: Words, record: ElectionRecord): readonly string[] {
   const { texts } = words
-  const { reason, draft, roll } = record
+  const { draft, roll } = record
   const status = statusOf(record)
   if (status === 'cancelled' || status === 'failed' || status === 'on-hold' || status === 'closed')
     return [statusText(words, record)]
   // A meeting's roster never opens, so the ledger abandons it when the meeting ends.
   if (isRoster(record) && roll !== undefined) return isVoid(record) ? [texts.hall.over] : []
-  if (isVoid(record)) return [texts.standing.abandoned, ...(reason ? [texts.reason({ reason })] : [])]
+  if (isVoid(record))
+    return [
+      texts.standing.abandoned,
+      texts.reason({ reason: storedCauseText(storedCause(record), words.plans) }),
+    ]
   if (exchangeIn(draft.questions) !== undefined) return [texts.exchange]
   if (status === 'decrypting' && record.mixing !== undefined) return [texts.mixing]
   const figures = recordFigures(record)

@@ -13,6 +13,8 @@ import { ENGLISH_CHANGES } from '../../../client/changes/index.ts'
 import { CUSTODY_TEXTS } from '../../../client/custody/index.ts'
 import { createFormat } from '../../../client/format/index.ts'
 import type { ElectionRecord } from '../../../core/ledger/index.ts'
+import { TEXTS as ACTS, loadTexts as loadActTexts } from '../../locales/compiled/acts.ts'
+import { TEXTS as CAUSES, loadTexts as loadCauseTexts } from '../../locales/compiled/causes.ts'
 import { loadTexts as loadChangeTexts } from '../../locales/compiled/changes.ts'
 import { loadTexts as loadCustodyTexts } from '../../locales/compiled/custody.ts'
 import { loadTexts, TEXTS } from '../../locales/compiled/results.ts'
@@ -36,15 +38,23 @@ const [site, translation] = await Promise.all([
   openTranslation(TEXTS, loadTexts),
 ])
 if (site !== undefined) connectEarly(site)
-const [custodyTexts, changeTexts] = await Promise.all([
+const [custodyTexts, changeTexts, actTexts, causeTexts] = await Promise.all([
   translation.add(CUSTODY_TEXTS, loadCustodyTexts),
   translation.add(ENGLISH_CHANGES.changes, loadChangeTexts),
+  translation.add(ACTS, loadActTexts),
+  translation.add(CAUSES, loadCauseTexts),
 ])
 const words = (): Words => {
   const language = translation.language()
   const format = createFormat(localeOf(language))
   const custody = custodyWords(language, custodyTexts())
-  const plans = { changes: changeTexts(), format, name: (name: string) => custody.name(inOrder(name)) }
+  const plans = {
+    changes: changeTexts(),
+    acts: actTexts(),
+    causes: causeTexts(),
+    format,
+    name: (name: string) => custody.name(inOrder(name)),
+  }
   return { language, texts: translation.texts(), format, custody, plans }
 }
 const frame = createFrame(site ?? {}, translation.language, translation.choose)

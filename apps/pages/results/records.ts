@@ -4,8 +4,13 @@
  */
 
 import { holderText } from '../../../client/custody/index.ts'
-import { type Act, actsForPeople, custodyOf, type ElectionRecords } from '../../../client/index.ts'
-import { actText } from '../../locales/act-text.ts'
+import {
+  type Act,
+  actSentence,
+  actsForPeople,
+  custodyOf,
+  type ElectionRecords,
+} from '../../../client/index.ts'
 import { element, foreign } from '../parts/element.ts'
 import type { Screen } from '../parts/frame.ts'
 import { section, table, type Words, ways } from './words.ts'
@@ -72,9 +77,10 @@ function timeText({ texts: { records } }: Words, { bound }: Act, time: string): 
   return bound === 'latest' ? records.atLatest({ time }) : records.atEarliest({ time })
 }
 
-function sentence({ texts }: Words, act: Act): HTMLElement {
+function sentence({ texts, plans }: Words, act: Act): HTMLElement {
+  const text = texts.records.sentence({ act: actSentence(act, plans) })
   const { by } = act
-  if (by === undefined) return element('span', {}, actText(texts, act), '.')
+  if (by === undefined) return element('span', {}, text)
   const office = ` (${texts.records.offices[by.office]}) `
-  return element('span', {}, element('b', {}, foreign(by.name)), office, actText(texts, act), '.')
+  return element('span', {}, element('b', {}, foreign(by.name)), office, text)
 }

@@ -1,7 +1,6 @@
-/** Defines the type for a language's texts and formats, and draws the elements that several screens share. */
-import type { ChangeWords } from '../../../client/changes/index.ts'
 import type { CustodyWords } from '../../../client/custody/index.ts'
 import type { Format } from '../../../client/format/index.ts'
+import type { ActWords } from '../../../client/index.ts'
 import type { Texts } from '../../locales/compiled/results.ts'
 import type { Language } from '../../locales/index.ts'
 import { type Child, element } from '../parts/element.ts'
@@ -13,8 +12,8 @@ export interface Words {
   readonly format: Format
   /** The texts and formatters for explaining who can decrypt the ballots. */
   readonly custody: CustodyWords
-  /** The texts and formatters for changes of plans. */
-  readonly plans: ChangeWords
+  /** The texts and formatters for changes of plans, acts and causes. */
+  readonly plans: ActWords
 }
 
 /** Draws a link to another screen. `place` is the part of its URL after `#`. */

@@ -1,19 +1,27 @@
-/** Tells voters how the count stands. The page loads this file only once the voting has ended. */
+/** Tells voters how the count stands, or why there is none. The page loads this file only after the end. */
+
+import { storedCause, storedCauseText } from '../../../client/causes/index.ts'
 import { awaitedLines, ENGLISH_CHANGES, failureLines } from '../../../client/changes/index.ts'
 import { createFormat, joinSentences } from '../../../client/format/index.ts'
 import { reconciliationOf, recordBehind } from '../../../client/index.ts'
+import { TEXTS as CAUSES, loadTexts as loadCauses } from '../../locales/compiled/causes.ts'
 import { loadTexts } from '../../locales/compiled/changes.ts'
 import { isolated } from '../parts/element.ts'
-import { paragraph } from './screens/parts.ts'
+import { paragraph, reasonLine } from './screens/parts.ts'
 import type { Visit } from './visit.ts'
 
 /** Loads the texts of the count in the page's language. */
 export async function loadCount(visit: Visit): Promise<NonNullable<Visit['count']>> {
-  const changes = await visit.addTexts(ENGLISH_CHANGES.changes, loadTexts)
+  const [changes, causes] = await Promise.all([
+    visit.addTexts(ENGLISH_CHANGES.changes, loadTexts),
+    visit.addTexts(CAUSES, loadCauses),
+  ])
   return (election) => {
     const { status, finality } = election
     const format = { ...createFormat(visit.language()), timeWithZone: visit.time }
-    const words = { changes: changes(), format, name: isolated }
+    const words = { changes: changes(), causes: causes(), format, name: isolated }
+    if (status === 'abandoned')
+      return reasonLine(visit, storedCauseText(storedCause(recordBehind(election)!), words))
     if (finality !== undefined) return paragraph(words.changes.states[finality])
     const lines =
       status === 'failed'

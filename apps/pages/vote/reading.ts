@@ -69,7 +69,11 @@ export async function addDigits(visit: Visit, elections: readonly Election[]): P
 
 /** Loads the script that describes a count, if one of these elections needs it. */
 export async function addCount(visit: Visit, elections: readonly Election[]): Promise<void> {
-  if (elections.some(({ status, awaits, finality }) => awaits ?? finality ?? status === 'failed'))
+  if (
+    elections.some(
+      ({ status, awaits, finality }) => awaits ?? finality ?? ['failed', 'abandoned'].includes(status),
+    )
+  )
     visit.count ??= await (await loadCount()).loadCount(visit)
 }
 

@@ -230,7 +230,7 @@ export function faultText(draft: ElectionDraft, fault: CeremonyFault): string {
   return wordsOf(faultCause(draft, fault))
 }
 
-function faultCause(draft: ElectionDraft, { place, kind, other }: CeremonyFault): Cause {
+export function faultCause(draft: ElectionDraft, { place, kind, other }: CeremonyFault): Cause {
   const nameOf = (at: number | undefined): string => allTrustees(draft)[at ?? -1]?.name ?? 'somebody'
   return causeOf(kind, { trustee: nameOf(place), other: nameOf(other) })
 }

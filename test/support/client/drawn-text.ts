@@ -1,6 +1,8 @@
 /** Draws parts of the observers' page without a browser, and keeps only their text. */
 
 import { setImmediate } from 'node:timers/promises'
+import { TEXTS as acts } from '../../../apps/locales/compiled/acts.ts'
+import { TEXTS as causes } from '../../../apps/locales/compiled/causes.ts'
 import { TEXTS } from '../../../apps/locales/compiled/results.ts'
 import type { Words } from '../../../apps/pages/results/words.ts'
 import { ENGLISH_CHANGES } from '../../../client/changes/index.ts'
@@ -12,7 +14,7 @@ const WORDS: Words = {
   texts: TEXTS,
   format: createFormat('en'),
   custody: ENGLISH_CUSTODY,
-  plans: ENGLISH_CHANGES,
+  plans: { ...ENGLISH_CHANGES, acts, causes },
 }
 
 /** Returns the English text that `draw` shows, once the parts that load later are drawn, too. */

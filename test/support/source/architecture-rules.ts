@@ -87,6 +87,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly string[]>> = {
  */
 export const SECOND_DOORS: readonly string[] = [
   'client/archive/index.ts',
+  'client/causes/index.ts',
   'client/changes/index.ts',
   'client/counting/index.ts',
   'client/custody/index.ts',

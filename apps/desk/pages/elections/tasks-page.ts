@@ -1,5 +1,6 @@
 /** The one list of a vote's tasks. What needs action comes first, and finished tasks are folded. */
 
+import { storedCause, storedCauseText } from '../../../../client/causes/index.ts'
 import {
   closingOf,
   type ElectionRecord,
@@ -9,7 +10,10 @@ import {
   madeChanges,
   statusOf,
 } from '../../../../core/ledger/index.ts'
+import { loadTexts as loadCauses } from '../../../locales/compiled/causes.ts'
 import { type Html, html } from '../../../office/html.ts'
+import { lineHtml } from '../../../office/output/report/custody.ts'
+import { isolated } from '../../../office/output/report/words.ts'
 import { isChangeable } from '../../../office/plans/changes/scope.ts'
 import { takesVoterChanges } from '../../../office/plans/voters/code-change.ts'
 import { READING_FRESH_MS } from '../../limits.ts'
@@ -211,15 +215,16 @@ async function abandoned(
 ): Promise<Html> {
   const { texts } = request
   const { uuid, situation } = election
-  const { reason } = record
+  const stored = storedCause(record)
+  const reason = storedCauseText(stored, { causes: await loadCauses(texts.tag), name: isolated })
   const t = texts.elections
   // If roll and election key were ready, only the key of the return codes can have been missing.
   const key = hasDigits(situation) && situation.slowest!.ceremony.step === 'done' ? 'returnKey' : 'key'
   const why = [
     paragraph(t.wasAbandoned),
-    reason?.startsWith('not ready') && paragraph(texts.lapsed[record.roll === undefined ? 'roll' : key]),
-    reason?.startsWith('not opened') && paragraph(texts.lapsed.opening),
-    reason && details(texts.details, paragraph(reason, { lang: 'en', dir: 'ltr' })),
+    stored.cause?.code === 'notReady' && paragraph(texts.lapsed[record.roll === undefined ? 'roll' : key]),
+    stored.cause?.code === 'notOpened' && paragraph(texts.lapsed.opening),
+    details(texts.details, paragraph(lineHtml(reason))),
   ]
   return stack([
     statusOf(record) === 'abandoned' ? largePanel(why) : await courseHtml(request, record),

@@ -16,7 +16,7 @@ import { verdictWords } from '../results/tables.ts'
 export async function overviewWords(
   texts: PageRequest['texts'],
   record: ElectionRecord,
-): Promise<Pick<Words, 'changes' | 'verdicts'>> {
+): Promise<Pick<Words, 'verdicts'> & { readonly changes: ChangeWords }> {
   return { changes: await changeWords(texts, record), verdicts: await verdictWords(texts, isolated) }
 }
 

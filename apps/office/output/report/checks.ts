@@ -1,5 +1,10 @@
 /** Describes each check of the audit, and its outcome, for people who know no cryptography. */
-import { type AuditCheck, type AuditReport, isPending } from '../../../../core/election/audit/index.ts'
+import {
+  type AuditCheck,
+  type AuditReport,
+  isNotYet,
+  isPending,
+} from '../../../../core/election/audit/index.ts'
 import { type Html, html } from '../../html.ts'
 import { inEnglish, type Words } from './words.ts'
 
@@ -31,6 +36,8 @@ function checkRow(check: AuditCheck, words: Words): Html {
   const sentences: Readonly<Record<string, string>> = t.words
   const passed = isPending(check) ? t.notYet : t.passed
   const outcome = ok ? passed : html`<strong>${t.failed}</strong>`
-  const more = detail === undefined ? undefined : html`<br><small>${inEnglish(words, detail)}</small>`
+  // A translated report says in its own words that steps are still to come.
+  const isTold = detail === undefined || (ok && isNotYet(detail) && words.texts.tag !== 'en')
+  const more = isTold ? undefined : html`<br><small>${inEnglish(words, detail)}</small>`
   return html`<tr><th scope="row" class="short">${id}</th><td>${sentences[id] ?? name}${more}</td><td class="short">${outcome}</td></tr>`
 }

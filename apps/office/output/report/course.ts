@@ -1,23 +1,24 @@
 /** Renders the report's sections about the trustees and about the election's history. */
 
+import { causeText } from '../../../../client/causes/index.ts'
 import { holderText } from '../../../../client/custody/index.ts'
 import {
   type Act,
+  actSentence,
   actsForPeople,
   custodyOf,
   type ElectionRecords,
   keyHolder,
-  partText,
   roleText,
+  trusteeParts,
   trusteeViews,
 } from '../../../../client/index.ts'
-import { allTrustees } from '../../../../core/ledger/index.ts'
-import { actText } from '../../../locales/act-text.ts'
+import { allTrustees, faultCause } from '../../../../core/ledger/index.ts'
 import { type Html, html, userText } from '../../html.ts'
 import { clockTime } from '../../local-time.ts'
 import { daysText } from '../text/records-text.ts'
-import { custodyHtml } from './custody.ts'
-import { ENGLISH, inEnglish, type Words, zoneOf } from './words.ts'
+import { custodyHtml, lineHtml } from './custody.ts'
+import { type Words, zoneOf } from './words.ts'
 
 export function trusteesSection({ read, genesis }: ElectionRecords, words: Words): Html {
   const t = words.texts.key
@@ -31,10 +32,11 @@ export function trusteesSection({ read, genesis }: ElectionRecords, words: Words
   }
   const rows = trusteeViews(read).map(({ role }, place) => {
     const exact = roleText(read, place)
-    const translated =
-      role === 'left-out' ? html`${words.results.parts[role]} (${inEnglish(words, exact)})` : t.making
+    const fault = role === 'left-out' && read.ceremony.faults.find((one) => one.place === place)
+    const why = fault && lineHtml(causeText(faultCause(read.record.draft, fault), words.changes))
+    const translated = why ? html`${words.results.parts['left-out']} (${why})` : t.making
     const inKey = isMade && role !== 'left-out' ? roles[role] : words.texts.tag === 'en' ? exact : translated
-    const inCount = translatedParts(partText(read, place), words)
+    const inCount = words.format.names(trusteeParts(read, place).map((key) => words.changes.acts.parts[key]))
     return html`<tr><th scope="row">${userText(names[place] ?? '')}</th><td>${inKey}</td><td>${inCount}</td></tr>`
   })
   const story = read.record.mixing === undefined ? t.sum : t.mixed
@@ -43,17 +45,6 @@ export function trusteesSection({ read, genesis }: ElectionRecords, words: Words
     <table class="people"><caption>${t.trustees}</caption>
     <thead><tr><th scope="col">${words.results.trustee}</th><th scope="col">${t.inKey}</th><th scope="col">${t.inCount}</th></tr></thead>
     <tbody>${rows}</tbody></table>`
-}
-
-/**
- * Translates the English text from `partText`, which says what a trustee has published. Each phrase is looked
- * up among the English messages to find its translation key.
- */
-function translatedParts(text: string, { texts, format }: Words): string {
-  const english = ENGLISH.texts.parts
-  const keys = Object.keys(english) as (keyof typeof english)[]
-  const phrases = new Map(keys.map((key) => [english[key], texts.parts[key]]))
-  return format.names(text.split(', ').map((phrase) => phrases.get(phrase) ?? phrase))
 }
 
 export function courseSection({ acts, blocks, days }: ElectionRecords, words: Words): Html {
@@ -89,7 +80,7 @@ function daysTable(days: ElectionRecords['days'], words: Words): Html {
 }
 
 function sentence(act: Act, words: Words): Html {
-  const text = userText(actText(words.results, act))
+  const text = html`<bdi>${lineHtml(actSentence(act, words.changes))}</bdi>`
   const { by } = act
   return by === undefined ? text : html`<b>${userText(by.name)}</b> (${officeText(by, words)}) ${text}`
 }

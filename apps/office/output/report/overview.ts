@@ -1,5 +1,5 @@
 /** Writes the table of a vote as HTML, for reports and for the clerk's desk. */
-import { hasTurnout, stateText } from '../../../../client/changes/index.ts'
+import { type ChangeWords, hasTurnout, stateText } from '../../../../client/changes/index.ts'
 import { drawOverview } from '../../../../client/drawing/index.ts'
 import { type Figures, recordFigures } from '../../../../client/index.ts'
 import { decide, type OverviewPaper, overviewRows } from '../../../../client/verdict/index.ts'
@@ -16,7 +16,7 @@ export function overviewHtml(papers: readonly OverviewPaper[], { verdicts }: Pic
 /** Describes an election in any status. Pass `figures` if a recount may have found a fault in them. */
 export function overviewPaper(
   record: ElectionRecord,
-  { changes }: Pick<Words, 'changes'>,
+  { changes }: { readonly changes: ChangeWords },
   figures: Figures = recordFigures(record),
 ): OverviewPaper {
   const decision = hasTurnout(record) ? decide(figures) : undefined

@@ -3,6 +3,7 @@
  * state the election is in.
  */
 
+import { storedCause, storedCauseText } from '../../../../client/causes/index.ts'
 import { courseLines, originLines } from '../../../../client/changes/index.ts'
 import { holderText } from '../../../../client/custody/index.ts'
 import {
@@ -30,7 +31,7 @@ import { namesOf } from '../../names.ts'
 import { changesHtml } from './changes.ts'
 import { lineHtml } from './custody.ts'
 import { pair, provisionsIn, type ReportContent } from './figures.ts'
-import { inEnglish, isolated, timeText, type Words } from './words.ts'
+import { isolated, timeText, type Words } from './words.ts'
 
 export function rulesSection(content: ReportContent, { uuid }: Figures, words: Words): Html {
   const { chain, board } = content
@@ -129,7 +130,7 @@ function periodOf(record: ElectionRecord, words: Words): Readonly<Record<'from' 
 /** Describes the state of an election. */
 export function standingHtml(record: ElectionRecord, words: Words): Part {
   const t = words.texts.standing
-  const { reason, draft, course = {} } = record
+  const { draft, course = {} } = record
   const status = statusOf(record)
   const isStopped =
     status === 'cancelled' || status === 'failed' || status === 'on-hold' || status === 'closed'
@@ -141,7 +142,7 @@ export function standingHtml(record: ElectionRecord, words: Words): Part {
   if (status === 'frozen') return t.frozen({ time: timeText(words, draft.opensAt) })
   if (status === 'open') return t.open({ time: timeText(words, closingOf(record)) })
   if (status === 'abandoned')
-    return html`${t.abandoned} ${reason === undefined ? t.noReason : inEnglish(words, reason)}.`
+    return html`${t.abandoned} ${lineHtml(storedCauseText(storedCause(record), words.changes))}.`
   if (status !== 'tallied' && status !== 'declared') return t[status]
   const figures = recordFigures(record)
   return html`${resultStanding(figures, words)}${finalityHtml(figures, words)}`

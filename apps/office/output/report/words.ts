@@ -1,9 +1,11 @@
 /** Provides the texts and formats that a report needs in one language. */
 
-import type { ChangeWords } from '../../../../client/changes/index.ts'
 import { type CustodyWords, ENGLISH_CUSTODY } from '../../../../client/custody/index.ts'
 import type { Format } from '../../../../client/format/index.ts'
+import type { ActWords } from '../../../../client/index.ts'
 import type { VerdictWords } from '../../../../client/verdict/index.ts'
+import { TEXTS as ACTS, loadTexts as loadActs } from '../../../locales/compiled/acts.ts'
+import { TEXTS as CAUSES, loadTexts as loadCauses } from '../../../locales/compiled/causes.ts'
 import { loadTexts as loadChanges } from '../../../locales/compiled/changes.ts'
 import { loadTexts as loadCustody } from '../../../locales/compiled/custody.ts'
 import { loadTexts, TEXTS, type Texts } from '../../../locales/compiled/report.ts'
@@ -21,7 +23,7 @@ export interface Words {
   readonly format: Format
   readonly verdicts: VerdictWords
   readonly custody: CustodyWords
-  readonly changes: ChangeWords
+  readonly changes: ActWords
 }
 
 const format = localFormat('en')
@@ -32,7 +34,7 @@ export const ENGLISH: Words = {
   format,
   verdicts: { ...ENGLISH_VERDICTS, format, name: isolated },
   custody: ENGLISH_CUSTODY,
-  changes: { ...ENGLISH_CHANGES, format, name: isolated },
+  changes: { ...ENGLISH_CHANGES, acts: ACTS, causes: CAUSES, format, name: isolated },
 }
 
 /** Loads the words of a language. `timeZone` is the election's, if it has one. */
@@ -55,7 +57,13 @@ async function wordsIn(language: Language): Promise<Words> {
     results: await loadResults(language),
     format,
     verdicts: { ...(await loadVerdictTexts(language)), format, name: isolated },
-    changes: { changes: await loadChanges(language), format, name: isolated },
+    changes: {
+      changes: await loadChanges(language),
+      acts: await loadActs(language),
+      causes: await loadCauses(language),
+      format,
+      name: isolated,
+    },
     custody: { texts: await loadCustody(language), number: String, name: isolated, all: format.names },
   }
 }

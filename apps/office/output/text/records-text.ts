@@ -55,7 +55,7 @@ export function recordsJson({ read, genesis, acts, blocks }: ElectionRecords, pr
     ...present({ paper: paperView(record, genesis, time) }),
     ...changedFields(record),
     ...standstillFields(record),
-    acts: acts.map((act) => ({ ...act, time: times.get(act.height) })),
+    acts: acts.map(({ phrase: _, ...act }) => ({ ...act, time: times.get(act.height) })),
     blocks: blocks.map(({ blockId, signers, head, ...block }) => ({
       height: block.height,
       time: isoTime(block.time),

@@ -98,7 +98,7 @@ export function startScreen(visit: Visit): Screen {
 
 function stateOf(visit: Visit, election: Election): readonly Child[] {
   const texts = visit.texts()
-  const { uuid, opensAt, closesAt, reason, cancelled } = election
+  const { uuid, opensAt, closesAt, cancelled } = election
   const more = (text: string): HTMLElement =>
     actions(element('a', { class: 'button', href: resultsOf(uuid) }, text))
   switch (statusOf(election)) {
@@ -112,7 +112,7 @@ function stateOf(visit: Visit, election: Election): readonly Child[] {
     case 'open':
       return openState(visit, visit.time(closesAt))
     case 'abandoned':
-      return [lead(texts.abandoned), paragraph(texts.abandonedHelp), reasonLine(visit, reason)]
+      return [lead(texts.abandoned), paragraph(texts.abandonedHelp), visit.count?.(election)]
     case 'cancelled':
       return [lead(texts.cancelled), paragraph(texts.cancelledHelp), reasonLine(visit, cancelled?.reason)]
     case 'failed':

@@ -202,7 +202,7 @@ function electionLines({ visit, isMeeting }: Way, paper: OwnPaper): readonly Chi
     return [
       paragraph(element('strong', {}, cancelled ? texts.cancelled : texts.abandoned)),
       paragraph(cancelled ? texts.cancelledHelp : texts.abandonedHelp),
-      reasonLine(visit, (cancelled ?? election).reason),
+      cancelled ? reasonLine(visit, cancelled.reason) : visit.count?.(election),
     ]
   if (election.awaitsOpening) return [paragraph(texts.notOpenYet)]
   if (isUpcoming(election)) return [paragraph(texts.opensAt(time(opensAt)))]

@@ -112,16 +112,13 @@ describe('the report of an election', () => {
     assert.deepEqual(await htmlFaults(page), [])
   })
 
-  it('is in German if that is asked for, except for the details of a fault', async () => {
+  it('is in German if that is asked for, except for the findings of the audit', async () => {
     const page = reportPage(content, await loadWords('de'))
     assert.match(page, /<html lang="de" dir="ltr">/)
     assert.match(page, /Dieses Ergebnis ist vorläufig.*Alle 18 Prüfungen sind/)
     assert.match(page, /content: "Seite " counter\(page\) " von " counter\(pages\)/)
     assert.match(page, /<td>hat entschlüsselt<\/td>/)
-    const text = page.replace(
-      /<(style|code|bdi lang="en")>.*?<\/(?:style|code|bdi)>|\(trustee 2 [^<]*|<[^>]*>/gs,
-      ' ',
-    )
+    const text = page.replace(/<(style|code|small)>.*?<\/\1>|<[^>]*>/gs, ' ')
     assert.doesNotMatch(text, /\b(?:the(?! bridge| river)|of|has|and|ballots?|awaited|needed)\b/)
   })
 
@@ -192,6 +189,7 @@ describe('acts for people', () => {
       ({
         kind: 'rollChunk',
         text: 'part',
+        phrase: { key: 'roll', values: {} },
         by,
         height: index + 1,
         roll: { hash: 'bb', index, voters: 512 },

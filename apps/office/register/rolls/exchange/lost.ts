@@ -2,9 +2,12 @@
  * Builds warnings about voters who cannot get onto the roll because their exchange is missing or was
  * abandoned.
  */
+
+import { storedCause, storedCauseText } from '../../../../../client/causes/index.ts'
 import type { CertifiedExchange } from '../../../../../client/index.ts'
 import { isReserveOf } from '../../../../../core/election/internal.ts'
 import { isVoid } from '../../../../../core/ledger/index.ts'
+import { ALL_TEXTS as CAUSES } from '../../../../locales/compiled/causes-eager.ts'
 import type { Message } from '../../../message.ts'
 import { groupsWithoutExchange, weightsWithoutExchange } from './weights.ts'
 
@@ -18,12 +21,13 @@ export function abandonedMessages(all: readonly CertifiedExchange[], listed?: Li
     const reserve = all.find((other) => isReserveOf(other, first))?.read.record
     const records = [first.read.record, ...(reserve ? [reserve] : [])]
     if (records.some((one) => !isVoid(one))) return []
-    const { draft, reason = 'no reason is given' } = first.read.record
+    const { draft } = first.read.record
+    const cause = storedCause(first.read.record)
     const tickets = records.flatMap(({ roll }) => roll?.voters ?? [])
     return (t) =>
       t.abandoned({
         exchange: draft.uuid,
-        reason,
+        reason: storedCauseText(cause, { causes: CAUSES[t.tag], name: String }),
         hasReserve: reserve !== undefined,
         reserve: reserve?.draft.uuid ?? '',
         weight: String(first.weight),

@@ -1,0 +1,56 @@
+/**
+ * Finds the cause in an election's record. Before protocol version 5 a record has only the cause's English
+ * sentence, so this file reads that sentence back. It matches names against the draft's trustees, because a
+ * name can contain the words and separators of a sentence.
+ */
+import { allTrustees, blanksOf, type Cause, type ElectionRecord, SENTENCES } from '../../core/ledger/index.ts'
+
+export interface StoredCause {
+  /** The record's English sentence; undefined if the election has not ended without a result. */
+  readonly sentence: string | undefined
+  readonly cause: Cause | undefined
+}
+
+type Code = keyof typeof SENTENCES
+
+const CODES = Object.keys(SENTENCES) as readonly Code[]
+const SEPARATOR = '; '
+
+export function storedCause({
+  reason,
+  ending,
+  draft,
+}: Pick<ElectionRecord, 'reason' | 'ending' | 'draft'>): StoredCause {
+  if (reason === undefined || ending !== undefined) return { sentence: reason, cause: ending?.cause }
+  const names = new Set(allTrustees(draft).map(({ name }) => name))
+  const longestFirst = [...names].sort((a, b) => b.length - a.length)
+  return { sentence: reason, cause: causesIn(reason, `(?:${longestFirst.map(escaped).join('|')})`)[0] }
+}
+
+/** Reads a list of causes, without a last one that is cut off. `trustee` is the pattern of a name. */
+function causesIn(text: string, trustee: string): readonly Cause[] {
+  for (const code of CODES) {
+    const pattern = SENTENCES[code]
+      .split(/\{(\w+)\}/)
+      .map((part, i) => (i % 2 === 0 ? escaped(part) : `(${patternOf(part, trustee)})`))
+    const [whole, ...found] = new RegExp(`^${pattern.join('')}(?:${SEPARATOR}|$)`, 's').exec(text) ?? []
+    if (whole === undefined) continue
+    const values = blanksOf(code)!.map((blank, i) => {
+      const inner = ['parts', 'faults', 'step', 'names'].includes(blank) ? causesIn(found[i]!, trustee) : []
+      return inner.length === 0 || (blank === 'names' && inner[0]!.code !== 'moreNames') ? found[i]! : inner
+    })
+    return [{ code, values }, ...causesIn(text.slice(whole.length), trustee)]
+  }
+  return []
+}
+
+function patternOf(blank: string, trustee: string): string {
+  if (['trustee', 'other', 'first', 'second'].includes(blank)) return trustee
+  if (['reason', 'parts', 'faults'].includes(blank)) return '.*'
+  if (blank === 'names') return `${trustee}(?:, ${trustee}){0,3}(?: and \\d+ more)?`
+  return blank === 'step' ? 'step \\d+ of \\d+ \\(\\w+\\)(?:, attempt \\d+)?' : '\\w+'
+}
+
+function escaped(text: string): string {
+  return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
+}

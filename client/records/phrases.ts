@@ -1,0 +1,85 @@
+/**
+ * Words acts in any language. An act carries a *phrase*: the key of a message in `acts.json`, with the values
+ * for that message. Its `text` is that phrase in English.
+ */
+import type { Cause, ElectionDraft, Act as LedgerAct } from '../../core/ledger/index.ts'
+import { type CauseWords, causeText, type StoredCause, storedCauseText } from '../causes/index.ts'
+import { type ChangeWords, changeText, ENGLISH_CHANGES } from '../changes/index.ts'
+import { TEXTS, type Texts } from '../compiled/acts.ts'
+import { TEXTS as CAUSES } from '../compiled/causes.ts'
+
+export interface ActWords extends ChangeWords, CauseWords {
+  readonly acts: Texts
+}
+
+type Messages = Texts['phrases']
+
+export interface ActPhrase {
+  readonly key: keyof Messages
+  readonly values: Readonly<Record<string, PhraseValue | number | boolean>>
+}
+
+/** A value that becomes text. A string is a name, and is never translated. */
+export type PhraseValue =
+  | string
+  | ActPhrase
+  | Cause
+  | StoredCause
+  | { readonly statedReason: string }
+  | { readonly change: LedgerAct; readonly questions: ElectionDraft['questions'] }
+  | { readonly items: readonly PhraseValue[]; readonly joinedBy: 'and' | 'before' }
+
+type ValuesOf<Message> = Message extends (values: infer V) => string
+  ? [values: { readonly [K in keyof V]: string extends V[K] ? PhraseValue | number : V[K] }]
+  : []
+
+export interface WordedPhrase {
+  /** The phrase in English, with times in UTC. */
+  readonly text: string
+  /** Continues a sentence that begins with the author's name. Without an author, it is a whole sentence. */
+  readonly phrase: ActPhrase
+}
+
+export function phrase<K extends keyof Messages>(key: K, ...values: ValuesOf<Messages[K]>): ActPhrase {
+  return { key, values: (values as readonly ActPhrase['values'][])[0] ?? {} }
+}
+
+export function worded(phrase: ActPhrase): WordedPhrase {
+  const english = { ...ENGLISH_CHANGES, timeZone: 'UTC', acts: TEXTS, causes: CAUSES }
+  return { text: phraseText(phrase, english), phrase }
+}
+
+/** Describes an act without its author. English screens show exactly the text that commands print. */
+export function actSentence({ text, phrase }: WordedPhrase, words: ActWords): string {
+  return words.acts.tag === 'en' ? text : phraseText(phrase, words)
+}
+
+function phraseText(value: PhraseValue, words: ActWords): string {
+  const { phrases } = words.acts
+  if (typeof value === 'string') return words.name(value)
+  if ('code' in value) return causeText(value, words)
+  if ('sentence' in value) return storedCauseText(value, words)
+  if ('change' in value) return changeText(value.change, value, words)
+  if ('statedReason' in value) return words.changes.reason({ reason: words.name(value.statedReason) })
+  if ('items' in value) {
+    const [head = '', ...rest] = value.items.map((item) => phraseText(item, words))
+    return rest.reduce((first, second) => phrases[value.joinedBy]({ first, second }), head)
+  }
+  const message = phrases[value.key]
+  if (typeof message === 'string') return message
+  const values = Object.entries(value.values).map(([name, one]) => [
+    name,
+    typeof one === 'number' || typeof one === 'boolean' ? one : phraseText(one, words),
+  ])
+  return message(Object.fromEntries(values))
+}
+
+/** Names the attempt of a key ceremony, unless it is the first. */
+export function inAttempt(act: ActPhrase, attempt: number): ActPhrase {
+  return attempt === 1 ? act : phrase('inAttempt', { act, attempt })
+}
+
+/** Counts the entries of a roll. With spare codes, not every entry is a voter. */
+export function entriesPhrase(count: number, hasSpares = false): ActPhrase {
+  return hasSpares ? phrase('codes', { codes: count }) : phrase('voters', { voters: count })
+}

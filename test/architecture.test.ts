@@ -130,6 +130,28 @@ describe('the architecture', () => {
     )
   })
 
+  it('lets only the register know how spare codes work', () => {
+    const internals = [
+      /\/spare-lines\.ts'/,
+      /import (?:type )?\{[^}]*\b(?:SpareLine|rollParts|numberOn|isUnusedOn|tagOf)\b[^}]*\} from '.*\/register\//,
+      /import \{[^}]*\b(?:isUnusedSpare|issueOf|isMakersRegister)\b/,
+      /\bunusedSpares\b|\b(?:roll|register|codes)\.spares\b/,
+    ]
+    const knowing = (files: readonly SourceFile[]): readonly string[] =>
+      files
+        .filter(({ text }) => internals.some((one) => one.test(text)))
+        .map(({ path }) => path)
+        .filter((path) => /^apps\/(?!office\/register\/)/.test(path))
+    const planted = [
+      "import { spareIn } from '../office/register/codes/spare-lines.ts'",
+      "import { numberOn } from '../office/register/codes/voter-register.ts'",
+      "import { issueOf } from '../../core/ledger/index.ts'",
+      'const people = roll.voters - roll.spares.length',
+    ].map((text) => aSourceFile('apps/desk/a.ts', text))
+    assert.deepEqual(knowing(PRODUCT), [])
+    assert.equal(knowing(planted).length, planted.length)
+  })
+
   it('keeps the desk in layers: store, model, pages', () => {
     const planted = [
       aSourceFile('apps/desk/store/a.ts', "import type { B } from '../model/b.ts'"),

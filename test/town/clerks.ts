@@ -16,7 +16,7 @@ import { paperVotersOf } from '../../apps/office/plans/voters/carried-strikes.ts
 import { planVoterChange } from '../../apps/office/plans/voters/code-change.ts'
 import { planStrikes, requireAllStruck, signStrikes } from '../../apps/office/plans/voters/strike.ts'
 import { planUnstrike } from '../../apps/office/plans/voters/unstrike.ts'
-import { singleRegister } from '../../apps/office/register/codes/spares/added.ts'
+import { singleRegister } from '../../apps/office/register/codes/changes/added.ts'
 import { loadVoterRegister } from '../../apps/office/register/codes/voter-register.ts'
 import { type ElectionRecord, type PaperTotals, pilesOf, seatOf } from '../../core/ledger/index.ts'
 import { aChange, changeOffices } from '../support/ledger/governance-builders.ts'

@@ -5,7 +5,7 @@ import type { Voter } from '../../apps/office/reading/voters/voter-list.ts'
 import { entriesOf, writeCodeSet } from '../../apps/office/register/codes/credentials.ts'
 import { pointsFor } from '../../apps/office/register/codes/issue.ts'
 import { readRoll } from '../../apps/office/register/codes/roll.ts'
-import { newSpares } from '../../apps/office/register/codes/spares/lines.ts'
+import { newSpares } from '../../apps/office/register/codes/spare-lines.ts'
 import { toHex } from '../../core/base/index.ts'
 import {
   type AnyQuestion,

@@ -15,10 +15,9 @@ import {
 import { checkRegisters } from '../../office/plans/voters/strike.ts'
 import { Directory, type Person, personKey } from '../../office/reading/voters/directory.ts'
 import { cleanName, faultOfName, nameKey } from '../../office/reading/voters/names.ts'
-import { scaleOf } from '../../office/reading/voters/scale.ts'
 import { weightIn } from '../../office/reading/voters/weights.ts'
+import { notePerson } from '../../office/register/codes/changes/added.ts'
 import { labelOf } from '../../office/register/codes/compare.ts'
-import { notePerson } from '../../office/register/codes/spares/added.ts'
 import {
   loadVoterRegister,
   type VoterChangeRow,
@@ -40,8 +39,8 @@ interface Options extends OfficeOptions {
 
 type Run = (id: string, voter: string, options: Options, context: Context) => Promise<void>
 
-function weightOf({ spares }: VoterRegister, { weight: typed = '1' }: Options): bigint {
-  const weight = weightIn(typed, scaleOf(spares))
+function weightOf({ weightScale }: VoterRegister, { weight: typed = '1' }: Options): bigint {
+  const weight = weightIn(typed, weightScale)
   if (weight) return BigInt(weight)
   throw usageError(`--weight: no spare code has ${typed} votes; give a number as on the list of voters`)
 }
@@ -99,7 +98,7 @@ export function runVoters(
 ): Promise<void> {
   return withNetwork(options, context, async ({ client }) => {
     const voters = await withRegistersOf(client, id, options, loadVoterRegister)
-    const [entries, unused] = [voters.changes, voters.unusedSpares.length]
+    const [entries, unused] = [voters.changes, voters.lettersLeft]
     for (const { message } of unseenProblems(voters)) warn(context, message)
     say(entries, context)
     for (const missed of await missedPapers(client, voters)) warn(context, missed)

@@ -1,9 +1,9 @@
 /** Implements `psephos credentials copy`. */
 
 import type { NetworkOptions } from '../../office/network.ts'
+import { copyCodes } from '../../office/register/codes/changes/copy.ts'
 import type { CredentialsOptions } from '../../office/register/codes/credentials.ts'
 import { registerIn } from '../../office/register/codes/credentials-file.ts'
-import { copyCodes } from '../../office/register/codes/spares/copy.ts'
 import { publishCommand } from '../advice.ts'
 import { withNetwork } from '../connect.ts'
 import type { Context } from '../context.ts'

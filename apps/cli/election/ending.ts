@@ -15,8 +15,8 @@ import {
   planNamedDeclaration,
   planNamedRelease,
 } from '../../office/plans/requests/by-name.ts'
+import { mayMissRevocations, missedRevocations } from '../../office/register/codes/changes/later-changes.ts'
 import { labelOf } from '../../office/register/codes/compare.ts'
-import { mayMissRevocations, missedRevocations } from '../../office/register/codes/spares/later-changes.ts'
 import { loadVoterRegister } from '../../office/register/codes/voter-register.ts'
 import { withPapersRegisters } from '../../office/register/rolls/series/people.ts'
 import { oneLine } from '../../office/text.ts'

@@ -21,7 +21,7 @@ import {
 } from '../../office/plans/rolls/roll-signing.ts'
 import { standingOf } from '../../office/plans/rolls/roll-transactions.ts'
 import { fetchPapers } from '../../office/reading/chain/papers.ts'
-import { readRoll, withoutSpares } from '../../office/register/codes/roll.ts'
+import { letterCounts, readRoll, rollOfPeople } from '../../office/register/codes/roll.ts'
 import { isReserveWithPaper } from '../../office/register/rolls/exchange/compare.ts'
 import { count } from '../../office/text.ts'
 import { completed } from '../advice.ts'
@@ -80,7 +80,7 @@ function saySound(
   context: Context,
 ): { readonly ok: true; readonly [field: string]: unknown } {
   const hash = toHex(roll.hash)
-  const { voters, totalWeight } = withoutSpares(roll)
+  const { voters, totalWeight } = rollOfPeople(roll)
   context.say(
     `${file} is a sound roll: ${voters} different credentials, total weight ` +
       `${votesText(totalWeight, roll.weightScale)}, hash ${hash}.`,
@@ -113,9 +113,10 @@ function comparedText(compared: CheckedRoll['compared'], list: string | undefine
   }
 }
 
-function sparesText({ spares }: CheckedRoll['roll']): readonly string[] {
-  return spares
-    ? [`It also has ${count(spares.length, 'spare code')}. A spare code cannot vote until it is given out.`]
+function sparesText(roll: CheckedRoll['roll']): readonly string[] {
+  const { spareLetters } = letterCounts(roll)
+  return spareLetters > 0
+    ? [`It also has ${count(spareLetters, 'spare code')}. A spare code cannot vote until it is given out.`]
     : []
 }
 
@@ -173,7 +174,7 @@ function report(
     registrarThreshold,
     ...(awaitsReturnKey(record) && { awaitsReturnKey: true }),
   }
-  const { voters } = withoutSpares(roll)
+  const { voters } = rollOfPeople(roll)
   const hash = toHex(roll.hash)
   const lists = isExchanged ? [] : ['--voters', 'LIST', '--register', 'REGISTER']
   const missing = registrarThreshold - signatures

@@ -28,8 +28,8 @@ import {
 import { planUnstrike } from '../../office/plans/voters/unstrike.ts'
 import { statedScale } from '../../office/reading/voters/scale.ts'
 import type { VoterFileOptions } from '../../office/reading/voters/voters-in.ts'
+import { type Added, hasAdditions, singleRegister } from '../../office/register/codes/changes/added.ts'
 import { requireUnbrokenSeal } from '../../office/register/codes/register.ts'
-import { type Added, hasAdditions, singleRegister } from '../../office/register/codes/spares/added.ts'
 import {
   type BallotBox,
   credentialIn,

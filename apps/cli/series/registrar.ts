@@ -7,7 +7,7 @@ import type { RollPlan } from '../../office/plans/rolls/roll-signing.ts'
 import { standingOf } from '../../office/plans/rolls/roll-transactions.ts'
 import { loadPapers } from '../../office/reading/chain/papers.ts'
 import type { CredentialsOptions } from '../../office/register/codes/credentials.ts'
-import { withoutSpares } from '../../office/register/codes/roll.ts'
+import { rollOfPeople } from '../../office/register/codes/roll.ts'
 import { generatePapers } from '../../office/register/rolls/series/codes.ts'
 import { table } from '../../office/text.ts'
 import type { Context } from '../context.ts'
@@ -48,7 +48,7 @@ export function reportPapers(id: string, { all, rolls: papers }: RollPlan, conte
     return {
       election,
       name,
-      voters: withoutSpares(roll).voters,
+      voters: rollOfPeople(roll).voters,
       hash: toHex(roll.hash),
       accepted,
       signatures: signers.length,
@@ -76,8 +76,8 @@ export function reportPapers(id: string, { all, rolls: papers }: RollPlan, conte
     ok: true,
     election: id,
     hash: toHex(all.roll.hash),
-    voters: withoutSpares(all.roll).voters,
-    totalWeight: withoutSpares(all.roll).totalWeight,
+    voters: rollOfPeople(all.roll).voters,
+    totalWeight: rollOfPeople(all.roll).totalWeight,
     signatures: Math.min(...views.map(({ signatures }) => signatures)),
     accepted,
     registrarThreshold,

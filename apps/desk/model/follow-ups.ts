@@ -2,7 +2,7 @@
 
 import { type ElectionRecord, isBeforeCount } from '../../../core/ledger/index.ts'
 import { lastSpareLetters, requestsOf } from '../../office/reading/chain/requests.ts'
-import { keepsCodes } from '../../office/register/codes/spares/copy.ts'
+import { keepsCodes } from '../../office/register/codes/changes/copy.ts'
 import { ElectionFolder } from '../store/election.ts'
 import { followUpsFile } from '../store/follow-ups.ts'
 import type { Desk } from './desk.ts'

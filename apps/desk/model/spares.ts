@@ -17,11 +17,11 @@ import { lastRead } from '../../office/last-read.ts'
 import { paperOf } from '../../office/reading/chain/papers.ts'
 import { requestId } from '../../office/reading/chain/standing.ts'
 import { changesMaker } from '../../office/reading/drafts/copy.ts'
+import type { Paper, Registers } from '../../office/register/codes/changes/added.ts'
+import { ADDED_FILE } from '../../office/register/codes/changes/added.ts'
+import { type CopyOptions, keepsCodes } from '../../office/register/codes/changes/copy.ts'
 import { labelOf } from '../../office/register/codes/compare.ts'
 import { registersIn } from '../../office/register/codes/forget.ts'
-import type { Paper, Registers } from '../../office/register/codes/spares/added.ts'
-import { type CopyOptions, keepsCodes } from '../../office/register/codes/spares/copy.ts'
-import { ADDED_FILE } from '../../office/register/codes/spares/lines.ts'
 import {
   loadVoterRegister,
   type VoterChangeRow,

@@ -14,7 +14,7 @@ import { OAUTH } from '../../office/output/mail/grants.ts'
 import { MAILS_PER_MINUTE } from '../../office/output/mail/limits.ts'
 import type { MailServer } from '../../office/output/mail/server.ts'
 import { MAILINGS } from '../../office/output/mail/text.ts'
-import { readRoll, withoutSpares } from '../../office/register/codes/roll.ts'
+import { readRoll, rollOfPeople } from '../../office/register/codes/roll.ts'
 import type { ElectionFolder } from './election.ts'
 import { fileIn } from './files.ts'
 import type { DeskFolder } from './folder.ts'
@@ -80,7 +80,7 @@ const last = lastRead<readonly string[]>()
 /** Returns the voters' public credentials. Unlike the register, the roll needs no key. */
 function votersOn(roll: string): Promise<readonly string[]> {
   return last.read([roll], async () =>
-    rollEntries(withoutSpares(await readRoll(roll))).map(({ credential }) => toHex(credential)),
+    rollEntries(rollOfPeople(await readRoll(roll))).map(({ credential }) => toHex(credential)),
   )
 }
 

@@ -2,7 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { newSpares } from '../../../apps/office/register/codes/spares/lines.ts'
+import { newSpares } from '../../../apps/office/register/codes/spare-lines.ts'
 import { isoTime } from '../../../core/base/index.ts'
 import { MAX_SPARES } from '../../../core/election/rules/index.ts'
 import { eligibleOf, memberUuid } from '../../../core/ledger/index.ts'

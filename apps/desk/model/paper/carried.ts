@@ -3,11 +3,11 @@ import { type ElectionRecord, isCopy } from '../../../../core/ledger/index.ts'
 import { isFailure } from '../../../office/error.ts'
 import { type Comparison, checkCarried, uncarriedAmong } from '../../../office/plans/ending/carried-notes.ts'
 import { paperVotersOf } from '../../../office/plans/voters/carried-strikes.ts'
-import { finderOf } from '../../../office/register/codes/compare.ts'
 import {
   type MissedRevocation,
   missedRevocations,
-} from '../../../office/register/codes/spares/later-changes.ts'
+} from '../../../office/register/codes/changes/later-changes.ts'
+import { finderOf } from '../../../office/register/codes/compare.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { type KnownVoter, paperFileOf } from '../../store/paper.ts'
 import type { Desk } from '../desk.ts'

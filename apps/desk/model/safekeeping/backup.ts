@@ -13,11 +13,11 @@ import { makePrivateDirectory, readInput, replaceFile } from '../../../office/fi
 import { type Parts, sealHandover } from '../../../office/handover.ts'
 import { HANDOVER_BYTES_MAX } from '../../../office/limits.ts'
 import type { SigningKey } from '../../../office/offices.ts'
+import { ADDED_FILE, mergeNotes } from '../../../office/register/codes/changes/added.ts'
+import { CODE_FILES } from '../../../office/register/codes/codes-folder.ts'
 import { RETURN_SECRET_FILE } from '../../../office/register/codes/credentials-file.ts'
 import { deletePrivate } from '../../../office/register/codes/forget.ts'
 import { isRollOf } from '../../../office/register/codes/roll-forms.ts'
-import { mergeNotes } from '../../../office/register/codes/spares/added.ts'
-import { ADDED_FILE, SPARE_CODES_FILE } from '../../../office/register/codes/spares/lines.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { groupOfFile } from '../../store/files.ts'
 import type { Desk } from '../desk.ts'
@@ -34,7 +34,7 @@ const LEFT_OUT =
   /^(?:credentials\.|register-(?:offered|new)|election\.(?!json)|who-voted|attendance|afterwards)|\.html$/
 /** Files that go with a roll. The desk's own ones replace those that came back from another registrar. */
 const OF_ROLL = /^(?:journal\.json|rolls\.json|voters-|register-)/
-const CODES: readonly string[] = ['credentials.csv', SPARE_CODES_FILE, RETURN_SECRET_FILE]
+const CODES: readonly string[] = [...CODE_FILES, RETURN_SECRET_FILE]
 /** These say that a folder is restored, so they are written last. */
 const LAST: readonly string[] = ['journal.json', 'credentials/roll.json']
 

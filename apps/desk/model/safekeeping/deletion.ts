@@ -1,10 +1,8 @@
 /** Deletes private files in all folders of a vote. */
 
-import { join } from 'node:path'
 import { isBeforeCount, isSeriesId } from '../../../../core/ledger/index.ts'
-import { exists } from '../../../../node/home/home.ts'
+import { holdsSpareLetters } from '../../../office/register/codes/codes-folder.ts'
 import { codesIn, deletePrivate } from '../../../office/register/codes/forget.ts'
-import { SPARE_CODES_FILE } from '../../../office/register/codes/spares/lines.ts'
 import { placesLeft } from '../../store/afterwards.ts'
 import { ElectionFolder, electionsIn } from '../../store/election.ts'
 import type { PlaceId } from '../../store/files.ts'
@@ -20,8 +18,7 @@ export async function deleteDuplicateCodes(accepted: readonly Published[]): Prom
   if (accepted.length < 2) return
   const own: Published[] = []
   for (const one of accepted) if ((await madeRoll(one)) && (await holdsCodes(one))) own.push(one)
-  const hasSpares = ({ folder }: Published): Promise<boolean> =>
-    exists(join(folder.credentials, SPARE_CODES_FILE))
+  const hasSpares = ({ folder }: Published): Promise<boolean> => holdsSpareLetters(folder.credentials)
   for (const one of own) {
     const { codesFrom } = await one.folder.journal.read()
     const series = own.find(({ papers }) => papers !== undefined && papers.id === codesFrom)

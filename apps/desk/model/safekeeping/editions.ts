@@ -11,7 +11,7 @@ import {
 import { exists } from '../../../../node/home/home.ts'
 import { readInput } from '../../../office/files.ts'
 import { VOTERS_BYTES_MAX } from '../../../office/limits.ts'
-import { ADDED_FILE } from '../../../office/register/codes/spares/lines.ts'
+import { ADDED_FILE } from '../../../office/register/codes/changes/added.ts'
 import { ElectionFolder } from '../../store/election.ts'
 import { rollHash } from '../../store/roll-hash.ts'
 import type { Desk } from '../desk.ts'

@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import { readInput } from '../../../office/files.ts'
 import { REGISTERS_BYTES_MAX } from '../../../office/limits.ts'
-import { ADDED_FILE } from '../../../office/register/codes/spares/lines.ts'
+import { ADDED_FILE } from '../../../office/register/codes/changes/added.ts'
 import { type ZippedFile, zipOf } from '../../../office/zip.ts'
 import { PLACES } from '../../store/places.ts'
 import type { Desk } from '../desk.ts'

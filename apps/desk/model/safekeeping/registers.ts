@@ -18,10 +18,9 @@ import {
   checkAcceptedRegister,
   checkJointRegister,
 } from '../../../office/plans/rolls/accepted.ts'
+import { ADDED_FILE, mergeNotes } from '../../../office/register/codes/changes/added.ts'
 import { deletePrivate } from '../../../office/register/codes/forget.ts'
 import type { RollFile } from '../../../office/register/codes/roll.ts'
-import { mergeNotes } from '../../../office/register/codes/spares/added.ts'
-import { ADDED_FILE } from '../../../office/register/codes/spares/lines.ts'
 import {
   REGISTERS_FILE,
   type RollFiles,

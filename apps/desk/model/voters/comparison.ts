@@ -133,8 +133,8 @@ async function keep(
       all.roll.hash,
       new Map(rolls.map(({ record, roll }) => [record.draft.uuid, roll.hash])),
     )
-  for (const { roll, people, spares = [] } of new Set([...rolls, all]))
-    await keepRegister(folder, roll.hash, [...people, ...spares], replaces)
+  for (const { roll, lines } of new Set([...rolls, all]))
+    await keepRegister(folder, roll.hash, lines, replaces)
   await noteComparedList(folder, all.roll.hash, list, replaces)
   await keepParts(election, all.roll, parts, replaces)
 }

@@ -146,7 +146,7 @@ async function screenOf(
       paragraph(linkButton(linkTo('letter-text', { election: uuid }), t.text.title, 'secondary')),
       (await changedRegisterOf(election)) && paragraph(texts.spares.leftOut),
       batches(request, election, ready?.voters.length ?? journal.voters?.voters ?? 0),
-      (ready?.roll.spares ?? 0) > 0 && [
+      (ready?.roll.spareLetters ?? 0) > 0 && [
         paragraph(texts.spares.printStory),
         paragraph(link(linkTo('letters-file', { election: uuid, spares: 1 }), texts.spares.print, NEW_TAB)),
       ],

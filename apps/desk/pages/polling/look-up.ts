@@ -8,9 +8,10 @@
 
 import type { VoterStanding } from '../../../../client/index.ts'
 import { fromHex } from '../../../../core/base/index.ts'
-import { type ElectionRecord, issueOf, provisionsOf } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, userText } from '../../../office/html.ts'
+import { hasLettersLeft, isFromSpareLetter } from '../../../office/register/codes/validity.ts'
 import { type BallotBox, credentialIn, currentCodeIn } from '../../../office/register/codes/voter-register.ts'
 import { recordsOf } from '../../model/members.ts'
 import { boxesOf } from '../../model/paper/boxes.ts'
@@ -159,7 +160,7 @@ async function standingHtml(request: PageRequest, election: DeskElection, voter:
 
 /** Links to the spare codes, if any are left. */
 function sparesLink({ texts }: PageRequest, election: DeskElection): Html | undefined {
-  if (!recordsOf(election).some(({ changes }) => changes?.unusedSpares.length)) return undefined
+  if (!recordsOf(election).some(hasLettersLeft)) return undefined
   return paragraph(linkButton(linkTo('spares', { election: election.uuid }), texts.spares.title, 'secondary'))
 }
 
@@ -177,7 +178,7 @@ async function standingIn(
   const top = election.papers && subheading(userText(record.draft.name))
   if (current === undefined) return stack([top, lead(texts.spares.removed)])
   const reading = await network!.voter(record.draft.uuid, current)
-  const hasSpare = issueOf(record, current) !== undefined
+  const hasSpare = isFromSpareLetter(record, current)
   // Do not fall back to a cached answer, because the voter may have voted since.
   if (reading.value === undefined || reading.problem !== undefined)
     return stack([top, panel(texts.errors['no-peer'])])
@@ -207,7 +208,7 @@ function adviceFor(
   hasSpare: boolean,
 ): readonly string[] {
   const usual = texts.voting.say[standing]
-  const offer = record.changes?.unusedSpares.length ? [texts.spares.sayReplace] : []
+  const offer = hasLettersLeft(record) ? [texts.spares.sayReplace] : []
   const { returnCodes, oneBallot } = provisionsOf(record)
   // With return codes, a ballot that has arrived may be a cheating page's, and a call must change nothing.
   // Such a draft need not offer voting on paper, so the clerk does not promise it.

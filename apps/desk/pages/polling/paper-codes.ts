@@ -14,9 +14,10 @@
 
 import { votesText } from '../../../../client/format/index.ts'
 import { fromHex, toHex } from '../../../../core/base/index.ts'
-import { firstCredential, isUnusedSpare, revocationOf } from '../../../../core/ledger/index.ts'
+import { firstCredential } from '../../../../core/ledger/index.ts'
 import { html, userText } from '../../../office/html.ts'
 import { statedScale } from '../../../office/reading/voters/scale.ts'
+import { isValidCode } from '../../../office/register/codes/validity.ts'
 import { readPaperCode } from '../../../office/register/turnout/paper-codes.ts'
 import { ownerOfCode } from '../../model/paper/checked.ts'
 import { paperPeopleOf } from '../../model/paper/people.ts'
@@ -106,7 +107,7 @@ async function submit(request: PageRequest, election: DeskElection, form: Form):
   const { value, problem } = await request.network!.voter(uuid, read.credential)
   if (value === undefined || problem !== undefined) return refuse({ code: request.texts.errors['no-peer'] })
   const { record } = situation.slowest!
-  if (!value.isOnRoll || isUnusedSpare(record, value.place) || revocationOf(record, read.credential))
+  if (!value.isOnRoll || !isValidCode(record, read.credential, value.place))
     return refuse({ code: t.notOnRoll })
   if (value.isStruckOff) return refuse({ code: t.again })
   const credential = toHex(read.credential)

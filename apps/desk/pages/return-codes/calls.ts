@@ -8,6 +8,7 @@
 import { closingOf, type ElectionRecord, isBeforeClosing } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import type { Html } from '../../../office/html.ts'
+import { hasLettersLeft } from '../../../office/register/codes/validity.ts'
 import { recordsOf } from '../../model/members.ts'
 import type { DeskElection } from '../../model/situation.ts'
 import { hasDigits, printsDigits } from '../../model/tasks/digits.ts'
@@ -76,7 +77,7 @@ async function show({ texts }: PageRequest, election: DeskElection): Promise<Pag
 
 function counterHtml(texts: Texts, uuid: string, records: readonly ElectionRecord[]): Html {
   const t = texts.digits.calls
-  const hasSpares = records.some(({ changes }) => changes?.unusedSpares.length)
+  const hasSpares = records.some(hasLettersLeft)
   const to = (path: string, text: string): Html =>
     linkButton(linkTo(path, { election: uuid }), text, 'secondary')
   return stack([

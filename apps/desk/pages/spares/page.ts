@@ -7,7 +7,8 @@ import { maxRemovals } from '../../../../core/ledger/index.ts'
 import { type Html, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
 import { entryText } from '../../../office/output/text/code-change.ts'
-import { givesCodes, unseenProblems } from '../../../office/plans/voters/code-change.ts'
+import { unseenProblems } from '../../../office/plans/voters/code-change.ts'
+import { givesCodes } from '../../../office/register/codes/validity.ts'
 import type { VoterChangeRow, VoterRegister } from '../../../office/register/codes/voter-register.ts'
 import { recordsOf } from '../../model/members.ts'
 import { paperPeopleOf } from '../../model/paper/people.ts'
@@ -104,7 +105,7 @@ async function screenOf(
           [paragraph(t.addStory), additionForm(request, election, register, errors, form)],
           isAdding,
         ),
-      hasSpares && paragraph(t.unused({ count: register.unusedSpares.length })),
+      hasSpares && paragraph(t.unused({ count: register.lettersLeft })),
       rows.length > current && list(rows.slice(current), 'rows'),
     ],
   }

@@ -3,11 +3,11 @@ import { toHex } from '../../../../core/base/index.ts'
 import { Impossible } from '../../../office/impossible.ts'
 import { textOf } from '../../../office/message.ts'
 import { mayHidePaperBallot } from '../../../office/output/text/code-change.ts'
-import { type Decision, givesCodes, planVoterChange } from '../../../office/plans/voters/code-change.ts'
+import { type Decision, planVoterChange } from '../../../office/plans/voters/code-change.ts'
 import { cleanName, faultOfName } from '../../../office/reading/voters/names.ts'
-import { scaleOf } from '../../../office/reading/voters/scale.ts'
 import { weightIn } from '../../../office/reading/voters/weights.ts'
-import { notePerson } from '../../../office/register/codes/spares/added.ts'
+import { notePerson } from '../../../office/register/codes/changes/added.ts'
+import { givesCodes } from '../../../office/register/codes/validity.ts'
 import { loadVoterRegister, type VoterRegister } from '../../../office/register/codes/voter-register.ts'
 import { papersRegisters } from '../../model/paper/boxes.ts'
 import { registerOf } from '../../model/paper/people.ts'
@@ -94,13 +94,13 @@ type Typed = Decision | { readonly errors: FieldErrors }
 function additionIn(
   { texts: { spares: t } }: PageRequest,
   election: DeskElection,
-  { elections, spares }: VoterRegister,
+  { elections, weightScale }: VoterRegister,
   form: Form,
 ): Typed {
   const [name, id] = [cleanName(form.text('person')), cleanName(form.text('number'))]
   if (faultOfName(name) !== undefined) return { errors: { person: t.wrong } }
   if (id !== '' && faultOfName(id) !== undefined) return { errors: { number: t.wrong } }
-  const weight = weightIn(form.text('weight') || '1', scaleOf(spares))
+  const weight = weightIn(form.text('weight') || '1', weightScale)
   if (!weight) return { errors: { weight: t.wrong } }
   const papers = elections
     .map(({ record }) => record.draft.uuid)

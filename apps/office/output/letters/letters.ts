@@ -8,11 +8,10 @@
 
 import { dirname, join } from 'node:path'
 import { votesText } from '../../../../client/format/index.ts'
-import { ok, refuse } from '../../../../core/base/index.ts'
+import { refuse } from '../../../../core/base/index.ts'
 import {
   credentialSecret,
   type FlatRoll,
-  parseRoll,
   placeOnRoll,
   publicCredential,
 } from '../../../../core/election/index.ts'
@@ -32,7 +31,8 @@ import {
   readCredentials,
 } from '../../register/codes/credentials-file.ts'
 import { readSpareCodes } from '../../register/codes/register.ts'
-import { isRollOf, rollParts } from '../../register/codes/roll-forms.ts'
+import { type LetterCounts, rollForLetters } from '../../register/codes/roll.ts'
+import { isRollOf } from '../../register/codes/roll-forms.ts'
 import { readPages } from '../../register/codes/voters-page.ts'
 import type { Reporter } from '../../reporter.ts'
 import { addressOfCodes } from './address-file.ts'
@@ -81,7 +81,7 @@ export interface LettersOptions {
 export interface ReadyLetters {
   readonly content: LetterContent
   readonly voters: readonly PrivateCredential[]
-  readonly roll: FlatRoll & { readonly spares: number }
+  readonly roll: FlatRoll & LetterCounts
   /** The warnings about the addresses and the length of the text. */
   readonly doubts: readonly Message[]
   /** This machine's time zone, if the letters use it because no other is known. */
@@ -116,12 +116,10 @@ export async function readLetters(
         'roll-differs',
         `the election has accepted another roll, so none of these credentials can vote. Print the letters from the directory whose roll.json was published`,
       )
-    const { json, spares } = rollParts(text)
-    const parsed = parseRoll(json)
-    return parsed.ok ? ok({ ...parsed.value, spares: spares.length }) : parsed
+    return rollForLetters(text)
   })
   if (options.spares) {
-    if (roll.spares === 0) throw usageError(`${directory} has no spare codes; leave out --spares`)
+    if (roll.spareLetters === 0) throw usageError(`${directory} has no spare codes; leave out --spares`)
     const { address: _, ...unaddressed } = content
     return {
       content: { ...unaddressed, isSpare: true },
@@ -181,13 +179,13 @@ export async function writeLetters(
       `this election allows one ballot only, so check that ${options.template} does not tell voters to vote ` +
         'again. "psephos credentials template --one-ballot" prints a text for such elections',
     )
-  if (roll.spares > 0)
+  if (roll.spareLetters > 0)
     reporter.progress(
       options.spares
         ? 'Seal each letter, write its number on the envelope, and lock them away.'
-        : `Also print the ${roll.spares} spare letters, with --spares.`,
+        : `Also print the ${roll.spareLetters} spare letters, with --spares.`,
     )
-  const people = roll.voters - roll.spares
+  const { people } = roll
   if (!options.spares && voters.length < people)
     reporter.warn(`the roll has ${people} voters, but only ${voters.length} of them got a letter`)
   return { ...content, letters: voters.length, files }

@@ -26,19 +26,14 @@ import {
   rollEntries,
   type SealedLine,
 } from '../../../../core/election/index.ts'
-import {
-  type ElectionRecord,
-  isUnusedSpare,
-  membershipOf,
-  memberUuid,
-  revocationOf,
-} from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, membershipOf, memberUuid } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
 import { pointAt } from '../../register/codes/credentials.ts'
 import { allCodesIn } from '../../register/codes/credentials-file.ts'
 import { POINT_BYTES, pointsFor } from '../../register/codes/issue.ts'
 import { asAccepted, type RollFile, readRoll } from '../../register/codes/roll.ts'
 import { openSeal, sealCell } from '../../register/codes/seal.ts'
+import { isValidCode } from '../../register/codes/validity.ts'
 import { MOTION_CREDENTIALS_MAX } from './limits.ts'
 
 export const MOTIONS_FILE = 'motions.json'
@@ -124,7 +119,7 @@ export function motionRollsIn(
 /** Returns the roll of a motion: the codes that are valid on the roster now. */
 export function motionRoll(rolls: MotionRolls, roster: ElectionRecord, number: number): RollFile {
   const entries = rolls
-    .filter(({ credential }, place) => !isUnusedSpare(roster, place) && !revocationOf(roster, credential))
+    .filter(({ credential }, place) => isValidCode(roster, credential, place))
     .map(({ inMotions, weight }) => ({ credential: pointAt(inMotions, number - 1), weight }))
   return rollOf(entries, acceptedRoll(roster).isWeighted)
 }

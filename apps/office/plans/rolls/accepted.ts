@@ -4,7 +4,7 @@
  */
 import { equalBytes, toHex } from '../../../../core/base/index.ts'
 import { rollEntries } from '../../../../core/election/index.ts'
-import { type ElectionRecord, isMakersRegister, provisionsOf } from '../../../../core/ledger/index.ts'
+import { type ElectionRecord, provisionsOf } from '../../../../core/ledger/index.ts'
 import { OfficeError } from '../../error.ts'
 import { personKey } from '../../reading/voters/directory.ts'
 import {
@@ -14,7 +14,7 @@ import {
   readRegisterFile,
 } from '../../register/codes/register.ts'
 import { asAccepted, type RollFile, readRoll } from '../../register/codes/roll.ts'
-import { compareSpares } from '../../register/codes/spares/signed.ts'
+import { compareSpares, isAsMakerSigned } from '../../register/codes/signed-roll.ts'
 import type { RollFiles } from '../../register/rolls/series/registers.ts'
 import { withFingerprint } from './maker.ts'
 
@@ -36,8 +36,7 @@ export async function checkAcceptedRegister(
   const register = await registerOfRoll(uuid, roll, files.register)
   const lines = linesIn(register)
   if (!provisionsOf(record).maker) return { roll, lines, proof: register.hasSeal ? 'sealed' : 'none' }
-  const { spares, fingerprint } = withFingerprint(roll, uuid, [register])
-  if (!isMakersRegister(record, spares, fingerprint!)) throw differs(uuid)
+  if (!isAsMakerSigned(record, withFingerprint(roll, uuid, [register]))) throw differs(uuid)
   return { roll, lines, proof: 'signed' }
 }
 
@@ -64,7 +63,7 @@ async function registerOfRoll(uuid: string, roll: RollFile, path: string): Promi
   const fits =
     lines.length === roll.voters && rollEntries(roll).every(({ credential }) => listed.has(toHex(credential)))
   if (!fits || (register.hasSeal && register.proven()?.uuid !== uuid)) throw differs(uuid)
-  compareSpares(roll, register.spares)
+  compareSpares(roll, [register])
   return register
 }
 

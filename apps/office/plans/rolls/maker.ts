@@ -8,7 +8,6 @@ import { equalBytes, toHex } from '../../../../core/base/index.ts'
 import { rollDigest, rollEntries } from '../../../../core/election/index.ts'
 import {
   type ElectionRecord,
-  isMakersRegister,
   isNamedMaker,
   lacksMakersSignature,
   MAKER_SEAT,
@@ -24,6 +23,7 @@ import type { Problem } from '../../problem.ts'
 import { credentialsIn } from '../../register/codes/credentials-file.ts'
 import { linesIn, type RegisterFile, readRegisterFile } from '../../register/codes/register.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
+import { isAsMakerSigned } from '../../register/codes/signed-roll.ts'
 import { lookUntil } from '../../transact.ts'
 import { standingOf } from './roll-transactions.ts'
 
@@ -104,7 +104,7 @@ export async function withOwnRegister(
 /** Fails unless the maker has signed the roll's register, or is about to sign it. */
 export async function requireMakersRegister(election: MakersElection, roll: RollFile): Promise<void> {
   const { client, record, registrar } = election
-  const { spares, fingerprint } = roll
+  const { fingerprint } = roll
   if (fingerprint === undefined) return
   if (record.roll === undefined) {
     const isUnsigned = lacksMakersSignature(record) || isNewRoll(record, roll)
@@ -116,7 +116,7 @@ export async function requireMakersRegister(election: MakersElection, roll: Roll
     ? await lookUntil(read, (one) => !lacksMakersSignature(one))
     : record
   if (lacksMakersSignature(now)) throw await notMaker(election)
-  if (isMakersRegister(now, spares, fingerprint)) return
+  if (isAsMakerSigned(now, roll)) return
   throw new OfficeError(
     'register-differs',
     'the maker of the codes has signed another register or other spare codes than you have. ' +

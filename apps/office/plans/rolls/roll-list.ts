@@ -9,6 +9,7 @@ import { OfficeError, usageError } from '../../error.ts'
 import { atScale } from '../../reading/voters/scale.ts'
 import type { VoterList } from '../../reading/voters/voter-list.ts'
 import type { VotersFile } from '../../reading/voters/voters-in.ts'
+import { correctedList, type OldFiles, originalRegister } from '../../register/codes/changes/copy.ts'
 import {
   type ComparedPeople,
   type ComparedVoter,
@@ -23,10 +24,9 @@ import {
   type RegisterFile,
   readRegisterFile,
 } from '../../register/codes/register.ts'
-import { type RollFile, withoutSpares } from '../../register/codes/roll.ts'
+import { type RollFile, rollOfPeople } from '../../register/codes/roll.ts'
 import type { SealedFor } from '../../register/codes/seal.ts'
-import { correctedList, type OldFiles, originalRegister } from '../../register/codes/spares/copy.ts'
-import { compareSpares, requireSpares } from '../../register/codes/spares/signed.ts'
+import { compareSpares, requireSpares } from '../../register/codes/signed-roll.ts'
 import {
   type Holders,
   otherExchanges,
@@ -70,8 +70,8 @@ export interface Comparison {
   readonly compared: 'nothing' | 'numbers' | 'people'
   /** The voters on the roll, if `compared` is `people`. */
   readonly people: readonly ComparedVoter[]
-  /** The lines of the spares in the registers. */
-  readonly spares?: readonly ComparedVoter[]
+  /** The lines that a registrar keeps of the registers: `people`, and those that belong to no person. */
+  readonly lines: readonly ComparedVoter[]
   /** The lines of each register, with its spares. */
   readonly registers: readonly (readonly Registered[])[]
   /** For an exchange: its ticket holders, and the rolls of other groups that they were compared with. */
@@ -108,12 +108,12 @@ export async function compareWithList(
   if (mayOmit && files.length === 0)
     throw usageError('--missing omit names the voters who are left out: add --voters FILE --register FILE')
   if (path === undefined || list === undefined)
-    return { roll, compared: 'nothing', people: [], registers: [] }
+    return { roll, compared: 'nothing', people: [], lines: [], registers: [] }
   if (files.length === 0) {
-    compareNumbers(file, withoutSpares(roll), path, list)
-    return { roll, compared: 'numbers', people: [], registers: [] }
+    compareNumbers(file, rollOfPeople(roll), path, list)
+    return { roll, compared: 'numbers', people: [], lines: [], registers: [] }
   }
-  const entries = rollEntries(withoutSpares(roll))
+  const entries = rollEntries(rollOfPeople(roll))
   if (place !== undefined) await requireNoExchanges(place, entries.length)
   const record = place?.record
   const uuid = record?.draft.uuid ?? ''
@@ -123,10 +123,7 @@ export async function compareWithList(
   const exchange = record && exchangeIn(record.draft.questions)
   const others = place === undefined ? [] : await otherExchanges(place.client, place.record)
   const { own: registers, given } = splitRegisters(all, hash, others, list, signer)
-  const spares = compareSpares(
-    roll,
-    read.flatMap((one) => one.spares),
-  )
+  const spares = compareSpares(roll, read)
   const found = comparePeople(entries, registers.flat(), list, exchange, mayOmit)
   const proofs = read.map((one) => one.proven())
   const own = proofs.filter((_, i) => registers.includes(all[i]!))
@@ -158,7 +155,7 @@ export async function compareWithList(
     roll: sealed,
     compared: 'people',
     people,
-    spares,
+    lines: [...people, ...spares],
     registers: whole,
     groups: holders && { holders, comparedRolls },
   }

@@ -33,8 +33,8 @@ import {
   asAccepted,
   type RollFile,
   readRoll,
+  rollOfPeople,
   warnOfWeights,
-  withoutSpares,
 } from '../../register/codes/roll.ts'
 import type { WeightReport } from '../../register/codes/weight-report.ts'
 import {
@@ -148,7 +148,7 @@ export function checkRoll(
 ): Promise<Comparison & Pick<CheckedRoll, 'weights'> & Pick<Plan, 'problems'>> {
   return withFindings(reporter, async (findings) => {
     const roll = await readRoll(file)
-    const weights = warnOfWeights(withoutSpares(roll), findings.under('weights'))
+    const weights = warnOfWeights(rollOfPeople(roll), findings.under('weights'))
     return { weights, ...(await compareWithList({ ...roll, file }, undefined, input, findings)) }
   })
 }
@@ -180,7 +180,7 @@ async function checkFor(
   const roll = await withScale(client, record, accepted, input)
   const made = provisionsOf(record).maker && { client, record, registrar }
   if (made) await requireMakersTurn(made, roll, input)
-  requireEnoughVoters(record, withoutSpares(roll).voters)
+  requireEnoughVoters(record, rollOfPeople(roll).voters)
   await requireFitForReturnCodes(client, record)
   if (registrar !== undefined) {
     await requirePrintersRoll(client, record, { roll, directory: dirname(roll.file) }, registrar)
@@ -200,7 +200,7 @@ async function checkFor(
   // Do not warn about weights for an exchange, because its result contains no votes.
   const isExchange = exchangeIn(record.draft.questions) !== undefined
   const weights = warnOfWeights(
-    withoutSpares(roll),
+    rollOfPeople(roll),
     isExchange ? { warn: () => {} } : findings.under('weights'),
   )
   return { ...comparison, roll: sealed, record, terms, weights, isExchanged }

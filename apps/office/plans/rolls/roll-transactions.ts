@@ -6,8 +6,6 @@ import { createSigner } from '../../../../core/crypto/index.ts'
 import {
   chunkCount,
   type ElectionRecord,
-  hasSignedRoll,
-  isMakersRegister,
   provisionsOf,
   rollChunk,
   seatOf,
@@ -19,6 +17,7 @@ import {
 import { isFailure } from '../../error.ts'
 import type { Session } from '../../offices.ts'
 import type { RollFile } from '../../register/codes/roll.ts'
+import { isAsMakerSigned, isSignedBy, signedFields } from '../../register/codes/signed-roll.ts'
 import { send } from '../../transact.ts'
 
 type Sender = Pick<Session, 'client' | 'trust' | 'key' | 'timeoutS'>
@@ -117,8 +116,7 @@ export async function signRoll(
     uuid,
     registrar: publicKey,
     rollHash: roll.hash,
-    ...(roll.spares && { spares: roll.spares }),
-    ...(roll.fingerprint && { fingerprint: roll.fingerprint }),
+    ...signedFields(roll),
   } as const
   const { record: before } = await client.election(uuid)
   const transaction = signTransaction(trust.networkId, withStep(before, body), privateKey)
@@ -145,18 +143,16 @@ export interface RollStatus {
  * published roll is ignored, because its publisher can claim any hash for it. A roll with a
  * fingerprint is signed or accepted only together with that register.
  */
-export function standingOf(
-  record: ElectionRecord,
-  { hash, spares, fingerprint }: RollFile,
-): RollStatus | undefined {
+export function standingOf(record: ElectionRecord, file: RollFile): RollStatus | undefined {
+  const { hash, fingerprint } = file
   const { roll: accepted, rolls } = record
-  const isSameRegister = fingerprint === undefined || isMakersRegister(record, spares, fingerprint)
+  const isSameRegister = fingerprint === undefined || isAsMakerSigned(record, file)
   if (accepted !== undefined && equalBytes(accepted.hash, hash))
     return isSameRegister ? { accepted: true, signers: accepted.signers } : undefined
   const complete = rolls.find((roll) => equalBytes(roll.hash, hash) && roll.received === roll.chunks)
   // All signatures under a maker's roll name what the maker's names.
   const signers = complete?.signers.filter((signer) =>
-    provisionsOf(record).maker ? isSameRegister : hasSignedRoll(record, signer, hash, spares),
+    provisionsOf(record).maker ? isSameRegister : isSignedBy(record, file, signer),
   )
   return signers && { accepted: false, signers }
 }

@@ -7,6 +7,7 @@ import { type CertifiedPapers, requireSameTerms } from '../../reading/chain/pape
 import { personKey } from '../../reading/voters/directory.ts'
 import { labelOf, PeopleDiffer } from '../../register/codes/compare.ts'
 import { readRoll } from '../../register/codes/roll.ts'
+import { requireSameSpares } from '../../register/codes/signed-roll.ts'
 import type { Findings } from '../../register/rolls/findings.ts'
 import { audienceOf, audienceText, requireAllotment } from '../../register/rolls/series/allot.ts'
 import { type RollFiles, withRegisters } from '../../register/rolls/series/registers.ts'
@@ -44,7 +45,7 @@ export async function comparePapers<Roll extends PaperRoll>(
       const part = list && { ...list, voters: places![i]!.map((place) => list.voters[place]!) }
       const paper = await check(record.draft.uuid, own, inputOf(own, part)).catch(ofPaper(record))
       requireSameLines(lines, paper)
-      requireSameSpares(all, paper)
+      requireSameSpares(all.lines, paper.lines, paper.record)
       const head = `BALLOT PAPER ${i + 1} of ${papers.length}, for ${audienceText(audienceOf(series, i))}`
       rolls.push({ ...paper, terms: [head, ...paper.terms] })
     }
@@ -85,19 +86,5 @@ function requireSameLines(all: ReturnType<typeof linesOf>, paper: PaperRoll): vo
     'register-unfit',
     `the register of "${oneLine(paper.record.draft.name)}" writes "${labelOf(odd)}" differently from the ` +
       'register of all voters. Do not sign; ask for new codes',
-  )
-}
-
-/** Fails unless a paper has all spares. Otherwise, no stolen code of its voters could be replaced. */
-function requireSameSpares(all: Comparison, paper: PaperRoll): void {
-  const namesOf = ({ spares = [] }: Comparison): string =>
-    spares
-      .map(({ name }) => name)
-      .sort()
-      .join()
-  if (namesOf(all) === namesOf(paper)) return
-  throw new OfficeError(
-    'register-unfit',
-    `"${oneLine(paper.record.draft.name)}" has other spare codes. Do not sign; ask for new codes`,
   )
 }

@@ -29,17 +29,11 @@ import type { Problem } from '../../problem.ts'
 import { fetchPapers, paperOf } from '../../reading/chain/papers.ts'
 import { waitingRequests } from '../../reading/chain/standing.ts'
 import { type Person, personKey } from '../../reading/voters/directory.ts'
-import { scaleOf } from '../../reading/voters/scale.ts'
+import { lookalikesIn } from '../../register/codes/changes/added.ts'
+import { changeOn, nextLetter, progressOf } from '../../register/codes/changes/next-letter.ts'
 import { labelOf } from '../../register/codes/compare.ts'
-import type { SpareLine } from '../../register/codes/register.ts'
-import { lookalikesIn, tagOf } from '../../register/codes/spares/added.ts'
-import {
-  type ElectionCodes,
-  isLive,
-  isUnusedOn,
-  numberOn,
-  type VoterRegister,
-} from '../../register/codes/voter-register.ts'
+import { givesCodes } from '../../register/codes/validity.ts'
+import { type ElectionCodes, isLive, type VoterRegister } from '../../register/codes/voter-register.ts'
 import { exclusivePapers } from '../../register/rolls/series/allot.ts'
 import { oneLine } from '../../text.ts'
 import { type ChangePlan, changePlan } from '../changes/plan.ts'
@@ -87,7 +81,7 @@ export async function planVoterChange(
   const reason = decision.reason ?? (newReason && (waiting?.request.reason ?? newReason))
   const summary: Message[] = [(t) => t.spares.acts[kind]({ name: labelOf(person) })]
   if (kind === 'add')
-    summary.push((t) => t.spares.weight({ weight: votesText(weight, scaleOf(register.spares)) }))
+    summary.push((t) => t.spares.weight({ weight: votesText(weight, register.weightScale) }))
   const hasReturnCodes =
     ['replace', 'proxy'].includes(kind) && wishes.some(({ record }) => provisionsOf(record).returnCodes)
   return { ...changePlan(planRequests(wishes, reason, signer)), problems, summary, spare, hasReturnCodes }
@@ -118,14 +112,10 @@ async function chooseCodes(
   if (kind === 'add') requireNew(register, person, own.length > 0)
   else if (own.length === 0)
     throw new Impossible((t) => [t.spares.noCode({ name }), ...missed.map((one) => one(t))].join(' '))
-  const numbers = own.flatMap((codes) => numberOn(codes, register.currentCode(person, codes)) ?? [])
   const isChosen = (codes: ElectionCodes): boolean =>
     !codes.firsts.has(personKey(person)) && (papers?.includes(codes.record.draft.uuid) ?? true)
   const all = kind === 'add' ? live.filter(isChosen) : own
-  const begun =
-    kind === 'remove' ? undefined : numbers.find((number) => all.some((codes) => isUnusedOn(codes, number)))
-  const elections = all.filter((codes) => begun === undefined || isUnusedOn(codes, begun))
-  const [held] = numbers
+  const { held, begun, elections } = progressOf(register, decision, all)
   if (elections.length === 0) return { elections, spare: held, problems }
   // Protocol version 5 would void the ballot, and give out a code that cannot vote.
   if (kind !== 'remove' && !all.some(({ record }) => givesCodes(record)))
@@ -154,27 +144,16 @@ async function chooseCodes(
   if (held !== undefined)
     problems.push({ code: 'has-spare', message: (t) => t.spares.held({ number: held }) })
   if (kind === 'remove') return { elections, problems }
-  const fitting = register.unusedSpares.filter(
-    (one) => one.weight === weight && elections.every((codes) => isUnusedOn(codes, one.number)),
-  )
-  const spare = begun ?? bestSpare(register, fitting, person, signer)
-  // The register is another registrar's word, so the roll must confirm the weight.
-  for (const { record, spares } of elections) {
-    const entry = spare === undefined ? undefined : await client.voter(record.draft.uuid, spares.get(spare)!)
-    if (!entry?.isOnRoll || entry.weight !== weight)
-      throw new Impossible((t) => t.spares.usedUp({ weight: votesText(weight, scaleOf(register.spares)) }))
-  }
+  const seatIn = (record: ElectionRecord): number => registrarIndex(record, signer)
+  const spare = await nextLetter(client, register, { person, weight, begun, elections, seatIn })
+  if (spare === undefined)
+    throw new Impossible((t) => t.spares.usedUp({ weight: votesText(weight, register.weightScale) }))
   for (const { record } of elections.filter(({ hasOwnLetters }) => hasOwnLetters))
     problems.push({
       code: 'own-letters',
       message: (t) => t.spares.ownLetters({ paper: oneLine(record.draft.name) }),
     })
   return { elections, spare, problems }
-}
-
-/** Whether an election has spare codes that could still vote. */
-export function givesCodes(record: ElectionRecord): boolean {
-  return provisionsOf(record).spares !== undefined && isBeforeClosing(record)
 }
 
 /** Whether the registrars can at least remove a voter. */
@@ -222,11 +201,11 @@ async function requireAllPapers(
 /** Fails if a new voter's papers, held or chosen, exclude each other, like those of two wards. */
 async function requireCompatible(
   client: Pick<Client, 'election'>,
-  { registers, spares }: VoterRegister,
+  { registers, tagOf }: VoterRegister,
   chosen: readonly ElectionCodes[],
   person: Person,
 ): Promise<void> {
-  const tag = toHex(tagOf(spares, person))
+  const tag = toHex(tagOf(person))
   // A cancelled paper counts, because its copy takes over its voters.
   const held = [...registers.papers, ...(registers.cancelled ?? [])]
     .map(({ read }) => read)
@@ -251,7 +230,7 @@ function requireSamePapers(
   person: Person,
   signer: Signer,
 ): void {
-  const tag = toHex(tagOf(register.spares, person))
+  const tag = toHex(register.tagOf(person))
   const requests = register.elections
     .filter((codes) => !codes.firsts.has(personKey(person)))
     .flatMap((codes) =>
@@ -266,56 +245,10 @@ function requireSamePapers(
   throw new Impossible((t) => t.spares.otherPapers({ name: labelOf(person), papers }))
 }
 
-function changeOn(
-  register: VoterRegister,
-  codes: ElectionCodes,
-  { kind, person }: Decision,
-  number: number,
-): VoterChange {
-  const [credential, spare] = [register.currentCode(person, codes)!, codes.spares.get(number)!]
-  if (kind === 'add') return { kind, spare, person: tagOf(register.spares, person) }
-  return kind === 'remove' ? { kind, credential } : { kind, credential, spare }
-}
-
-/**
- * Prefers a spare that is requested for this person, then a free one. Never signs one for two people. With
- * several papers, any request for another person bars a spare, because it could still be made on its paper.
- */
-function bestSpare(
-  register: VoterRegister,
-  spares: readonly SpareLine[],
-  person: Person,
-  signer: Signer,
-): number | undefined {
-  const claims = register.elections.flatMap((codes) =>
-    waitingRequests([codes.record]).flatMap(({ request: { change }, signers }) => {
-      if (!('spare' in change)) return []
-      const other = register.personIn(codes, change)
-      const isSame = other !== undefined && personKey(other) === personKey(person)
-      return [
-        {
-          number: numberOn(codes, change.spare),
-          isSame,
-          bars: register.elections.length > 1 || signers.includes(registrarIndex(codes.record, signer)),
-        },
-      ]
-    }),
-  )
-  const on = (number: number): typeof claims => claims.filter((claim) => claim.number === number)
-  const allowed = spares
-    .map(({ number }) => number)
-    .filter((number) => on(number).every(({ isSame, bars }) => isSame || !bars))
-  return (
-    allowed.find((number) => on(number).some(({ isSame }) => isSame)) ??
-    allowed.find((number) => on(number).length === 0) ??
-    allowed[0]
-  )
-}
-
 /** Fails if the person may be a voter, or was one. A removed voter may have voted on paper before. */
-function requireNew({ people, added, spares }: VoterRegister, person: Person, hasCode: boolean): void {
-  const tag = toHex(tagOf(spares, person))
-  if (hasCode && added.some((one) => toHex(tagOf(spares, one)) === tag)) return
+function requireNew({ people, added, tagOf }: VoterRegister, person: Person, hasCode: boolean): void {
+  const tag = toHex(tagOf(person))
+  if (hasCode && added.some((one) => toHex(tagOf(one)) === tag)) return
   const known = lookalikesIn(people)(person)
   if (known !== undefined) throw new Impossible((t) => t.spares.onList({ name: labelOf(known) }))
 }

@@ -5,9 +5,17 @@ import { text } from 'node:stream/consumers'
 import { exists } from '../../../../node/home/home.ts'
 import { requireFree } from '../../files.ts'
 import { credentialsIn, registerIn } from './credentials-file.ts'
+import { SPARE_CODES_FILE } from './spare-lines.ts'
 
 /** Maximum number of bytes in which a register's seal is sought. It stands in the first voter's line. */
 const HEAD_BYTES = 4096
+
+/** The names of the files with secret codes. */
+export const CODE_FILES: readonly string[] = ['credentials.csv', SPARE_CODES_FILE]
+
+export function holdsSpareLetters(folder: string): Promise<boolean> {
+  return exists(join(folder, SPARE_CODES_FILE))
+}
 
 /** Fails if the folder has codes already. */
 export async function requireNoCodes(folder: string): Promise<void> {

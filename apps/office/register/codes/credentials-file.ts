@@ -17,7 +17,7 @@ import { readList } from '../../reading/tables/read.ts'
 import type { Row, Sheet } from '../../reading/tables/table.ts'
 import type { Person } from '../../reading/voters/directory.ts'
 import { cleanName, faultOfName } from '../../reading/voters/names.ts'
-import { SPARE_CODES_FILE } from './spares/lines.ts'
+import { SPARE_CODES_FILE } from './spare-lines.ts'
 import { credentialsOf, faultOfUnread, proofsOf, type ReadEntry, unreadText } from './unread.ts'
 
 /** The secret of the check numbers (`return-secret.ts`). */

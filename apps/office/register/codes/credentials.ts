@@ -44,7 +44,7 @@ import { writeReturnSecret } from './return-secret.ts'
 import { warnOfWeights } from './roll.ts'
 import { rollText } from './roll-forms.ts'
 import { SEAL_COLUMN, sealCell, sealedLine } from './seal.ts'
-import { isPerson, newSpares, SPARE_CODES_FILE } from './spares/lines.ts'
+import { isPerson, newSpares, SPARE_CODES_FILE } from './spare-lines.ts'
 import { readPages } from './voters-page.ts'
 import type { WeightReport } from './weight-report.ts'
 

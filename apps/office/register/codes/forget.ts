@@ -11,9 +11,10 @@ import { exists } from '../../../../node/home/home.ts'
 import { OfficeError } from '../../error.ts'
 import { unreadable } from '../../files.ts'
 import { MAPPING_FILE } from '../../reading/voters/mapping.ts'
+import { ADDED_FILE } from './changes/added.ts'
 import { RETURN_SECRET_FILE } from './credentials-file.ts'
 import { MATCHES_FILES } from './matches.ts'
-import { ADDED_FILE, SPARE_CODES_FILE } from './spares/lines.ts'
+import { SPARE_CODES_FILE } from './spare-lines.ts'
 
 const CREDENTIALS: readonly string[] = [
   'credentials.csv',

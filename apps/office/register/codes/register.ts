@@ -21,7 +21,7 @@ import type { Person } from '../../reading/voters/directory.ts'
 import { type PrivateCredential, readCredentials, readHolders } from './credentials-file.ts'
 import { type EnrolmentEntry, isProven, readEnrolments } from './enrolments-file.ts'
 import { cellFingerprint, openSeal, SEAL_COLUMN, type SealedFor, sealedLine } from './seal.ts'
-import { isPerson, SPARE_CODES_FILE, type Spare, spareIn } from './spares/lines.ts'
+import { isPerson, SPARE_CODES_FILE, type Spare, spareIn } from './spare-lines.ts'
 
 /** A voter in a register. */
 export interface Registered extends Person {

@@ -1,6 +1,6 @@
 /** Reads and checks a roll file: the public credentials of an election. */
 
-import { equalBytes, present } from '../../../../core/base/index.ts'
+import { equalBytes, ok, present, type Refusal, type Result } from '../../../../core/base/index.ts'
 import { POINT_BYTES } from '../../../../core/crypto/index.ts'
 import {
   type FlatRoll,
@@ -47,10 +47,27 @@ export async function readRoll(file: string): Promise<RollFile> {
   return { ...roll, ...scale, hash, ...(spares.length > 0 && { spares }) }
 }
 
+/** The numbers of letters for a roll. */
+export interface LetterCounts {
+  readonly people: number
+  readonly spareLetters: number
+}
+
+export function letterCounts({ voters, spares = [] }: Pick<RollFile, 'voters' | 'spares'>): LetterCounts {
+  return { people: voters - spares.length, spareLetters: spares.length }
+}
+
+/** Returns the roll in the text of a roll file, with its numbers of letters. */
+export function rollForLetters(text: string): Result<FlatRoll & LetterCounts, Refusal<string>> {
+  const { json, spares } = rollParts(text)
+  const roll = parseRoll(json)
+  return roll.ok ? ok({ ...roll.value, ...letterCounts({ ...roll.value, spares }) }) : roll
+}
+
 type ScaledRoll = FlatRoll & Pick<RollFile, 'weightScale'>
 
 /** Returns the part of a roll that belongs to people. */
-export function withoutSpares(roll: RollFile): ScaledRoll {
+export function rollOfPeople(roll: RollFile): ScaledRoll {
   if (roll.spares === undefined) return roll
   const spares = new Set(roll.spares)
   const weights = roll.weights.filter((_, place) => !spares.has(place))

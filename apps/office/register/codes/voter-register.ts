@@ -19,9 +19,10 @@ import {
 import { OfficeError, usageError } from '../../error.ts'
 import { requestId, waitingRequests } from '../../reading/chain/standing.ts'
 import { type Person, personKey } from '../../reading/voters/directory.ts'
+import { scaleOf } from '../../reading/voters/scale.ts'
+import { type Added, addedVoters, notedPeople, type Paper, type Registers, tagOf } from './changes/added.ts'
 import { finderOf, labelOf } from './compare.ts'
 import { type Registered, readRegisterFile, type SpareLine } from './register.ts'
-import { type Added, addedVoters, notedPeople, type Paper, type Registers } from './spares/added.ts'
 
 /** The codes of one election or ballot paper. */
 export interface ElectionCodes {
@@ -70,6 +71,10 @@ export interface VoterRegister<P extends Paper = Paper> {
   readonly spares: readonly SpareLine[]
   /** The spares that no election has given out. */
   readonly unusedSpares: readonly SpareLine[]
+  /** The number of spare letters that can still be handed out. */
+  readonly lettersLeft: number
+  /** The weight of one vote of an added voter. */
+  readonly weightScale: bigint
   readonly elections: readonly ElectionCodes[]
   /** The changes of voters that are made or requested. */
   readonly changes: readonly VoterChangeRow[]
@@ -77,6 +82,8 @@ export interface VoterRegister<P extends Paper = Paper> {
   readonly unseenAdditions: number
   /** Returns each ballot paper with its people. Throws if the register has a person or credential twice. */
   boxes(): readonly (P & PaperPeople)[]
+  /** Returns the tag by which the chain names an added voter. */
+  tagOf(person: Person): Uint8Array
   /** Finds the person of a line from another file. */
   find(person: Person): Registered | undefined
   /** Returns the public credential that is valid for a person. Default: in the first election. */
@@ -127,6 +134,7 @@ export async function loadVoterRegister<P extends Paper>(
       : owners.get(toHex(firstCredential(record, change.credential)))
   const isUnused = ({ number }: SpareLine): boolean =>
     !spent.has(number) && elections.every((codes) => !codes.spares.has(number) || isUnusedOn(codes, number))
+  const unusedSpares = all.spares.filter(isUnused)
   const changes = changesIn(elections, personIn)
   const statuses = statusesAfter(changes)
   return {
@@ -134,7 +142,10 @@ export async function loadVoterRegister<P extends Paper>(
     people: everybody,
     added,
     spares: all.spares,
-    unusedSpares: all.spares.filter(isUnused),
+    unusedSpares,
+    lettersLeft: unusedSpares.length,
+    weightScale: scaleOf(all.spares),
+    tagOf: (person) => tagOf(all.spares, person),
     elections,
     changes,
     unseenAdditions: changes.filter(({ kind, person }) => kind === 'add' && person === undefined).length,

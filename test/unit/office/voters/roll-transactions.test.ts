@@ -1,6 +1,6 @@
 import { strict as assert } from 'node:assert'
 import { publishRoll } from '../../../../apps/office/plans/rolls/roll-transactions.ts'
-import { withoutSpares } from '../../../../apps/office/register/codes/roll.ts'
+import { rollOfPeople } from '../../../../apps/office/register/codes/roll.ts'
 import { sha256 } from '../../../../core/base/index.ts'
 import { flatRoll, hashedRoll, type RollEntry, rollEntries } from '../../../../core/election/index.ts'
 import { CHUNK_ENTRIES, type ElectionRecord, type Transaction } from '../../../../core/ledger/index.ts'
@@ -63,6 +63,6 @@ describe('a roll file', () => {
   it('has only the other entries and their weights without its spares', () => {
     const roll = { ...hashedRoll(flatRoll(someEntries(7), true)), spares: [0, 3, 6] }
     const people = rollEntries(roll).filter((_, place) => place % 3 !== 0)
-    assert.deepEqual(withoutSpares(roll), flatRoll(people, true))
+    assert.deepEqual(rollOfPeople(roll), flatRoll(people, true))
   })
 })

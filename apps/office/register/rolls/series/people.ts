@@ -5,8 +5,8 @@ import { isVoid } from '../../../../../core/ledger/index.ts'
 import { usageError } from '../../../error.ts'
 import { fetchPapers } from '../../../reading/chain/papers.ts'
 import { oneLine } from '../../../text.ts'
+import type { Registers } from '../../codes/changes/added.ts'
 import { readRegisterFile } from '../../codes/register.ts'
-import type { Registers } from '../../codes/spares/added.ts'
 import { REGISTERS_FILE, withRegisters } from './registers.ts'
 
 /** A paper, with the path of its register. */

@@ -32,10 +32,10 @@ import {
 import { allCodesIn } from '../credentials-file.ts'
 import { POINT_BYTES, pointsFor } from '../issue.ts'
 import { readRegisterFile } from '../register.ts'
+import { fittingSpares, newSpares, spareLine } from '../spare-lines.ts'
 import { loadVoterRegister, type VoterRegister } from '../voter-register.ts'
 import { lookalikesIn, singleRegister } from './added.ts'
 import { type OtherRegisters, withLaterRevocations } from './later-changes.ts'
-import { fittingSpares, newSpares, spareLine } from './lines.ts'
 
 /** The registrar's files of the election that a copy corrects. */
 export interface OldFiles extends OtherRegisters {

@@ -2,14 +2,14 @@
  * Writes and recognises the lines of spare codes in a register. In place of a name, such a line has the
  * number of the spare's letter, its weight and the register's secret, so the seal covers all three.
  */
-import { toHex } from '../../../../../core/base/index.ts'
-import { MAX_SPARES } from '../../../../../core/election/rules/index.ts'
-import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../../core/ledger/index.ts'
-import { systemRandom } from '../../../../../node/random.ts'
-import { usageError } from '../../../error.ts'
-import type { Person } from '../../../reading/voters/directory.ts'
-import { scaleOf } from '../../../reading/voters/scale.ts'
-import type { Voter } from '../../../reading/voters/voter-list.ts'
+import { toHex } from '../../../../core/base/index.ts'
+import { MAX_SPARES } from '../../../../core/election/rules/index.ts'
+import { MAX_TOTAL_WEIGHT, MAX_VOTERS } from '../../../../core/ledger/index.ts'
+import { systemRandom } from '../../../../node/random.ts'
+import { usageError } from '../../error.ts'
+import type { Person } from '../../reading/voters/directory.ts'
+import { scaleOf } from '../../reading/voters/scale.ts'
+import type { Voter } from '../../reading/voters/voter-list.ts'
 
 export interface Spare {
   readonly number: number
@@ -21,8 +21,6 @@ export interface Spare {
 
 /** The private spare codes. They have a file of their own, so that no mail merge sends them out. */
 export const SPARE_CODES_FILE = 'spare-codes.csv'
-/** The people whom a registrar has asked to add. The file lies beside the register. */
-export const ADDED_FILE = 'register-added.json'
 
 const LINE = /^\[spare ([1-9]\d{0,5}) weight ([1-9]\d{0,15})(?:\/([1-9]\d{0,15}))? key ([\da-f]{32})\]$/
 

@@ -1,16 +1,28 @@
-/** Checks the spares that a registrar signs with a roll. A voter who is signed as a spare could not vote. */
-import { toHex } from '../../../../../core/base/index.ts'
-import { rollEntries } from '../../../../../core/election/index.ts'
-import { type ElectionRecord, madeChanges, provisionsOf } from '../../../../../core/ledger/index.ts'
-import { OfficeError } from '../../../error.ts'
-import { warn } from '../../../message.ts'
-import type { Reporter } from '../../../reporter.ts'
-import type { ComparedVoter } from '../compare.ts'
-import type { SpareLine } from '../register.ts'
-import type { RollFile } from '../roll.ts'
+/**
+ * Checks what a registrar signs with a roll: its spares and its register. A voter who is signed as a spare
+ * could not vote.
+ */
+import { toHex } from '../../../../core/base/index.ts'
+import { rollEntries } from '../../../../core/election/index.ts'
+import {
+  type ElectionRecord,
+  hasSignedRoll,
+  isMakersRegister,
+  madeChanges,
+  provisionsOf,
+} from '../../../../core/ledger/index.ts'
+import { OfficeError } from '../../error.ts'
+import { warn } from '../../message.ts'
+import type { Reporter } from '../../reporter.ts'
+import { oneLine } from '../../text.ts'
+import type { ComparedVoter } from './compare.ts'
+import type { RegisterFile } from './register.ts'
+import type { RollFile } from './roll.ts'
+import { isPerson } from './spare-lines.ts'
 
 /** Fails unless the register's spares are exactly those of the roll file. Returns their lines. */
-export function compareSpares(roll: RollFile, lines: readonly SpareLine[]): readonly ComparedVoter[] {
+export function compareSpares(roll: RollFile, registers: readonly RegisterFile[]): readonly ComparedVoter[] {
+  const lines = registers.flatMap(({ spares }) => spares)
   const found = lines.map(({ name, weight, credentialOf }) => ({
     name,
     weight,
@@ -60,4 +72,37 @@ function acceptedSpares(roll: RollFile, record: ElectionRecord): readonly number
   return rollEntries(roll).flatMap(({ credential }, place) =>
     unused.has(place) || given.has(toHex(credential)) ? [place] : [],
   )
+}
+
+/** Fails unless a paper's lines have all spares. Otherwise, no stolen code of its voters could be replaced. */
+export function requireSameSpares(
+  all: readonly ComparedVoter[],
+  own: readonly ComparedVoter[],
+  paper: ElectionRecord,
+): void {
+  const namesOf = (lines: readonly ComparedVoter[]): string =>
+    lines
+      .flatMap((line) => (isPerson(line) ? [] : line.name))
+      .sort()
+      .join()
+  if (namesOf(all) === namesOf(own)) return
+  throw new OfficeError(
+    'register-unfit',
+    `"${oneLine(paper.draft.name)}" has other spare codes. Do not sign; ask for new codes`,
+  )
+}
+
+/** Returns the fields that a signature names beside the roll's hash. */
+export function signedFields({ spares, fingerprint }: RollFile): Pick<RollFile, 'spares' | 'fingerprint'> {
+  return { ...(spares && { spares }), ...(fingerprint && { fingerprint }) }
+}
+
+/** Whether the maker of the codes has signed these fields. */
+export function isAsMakerSigned(record: ElectionRecord, { spares, fingerprint }: RollFile): boolean {
+  return fingerprint !== undefined && isMakersRegister(record, spares, fingerprint)
+}
+
+/** Whether a registrar has signed this roll with the same spares, in an election without a maker. */
+export function isSignedBy(record: ElectionRecord, { hash, spares }: RollFile, signer: Uint8Array): boolean {
+  return hasSignedRoll(record, signer, hash, spares)
 }

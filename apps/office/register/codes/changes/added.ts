@@ -15,7 +15,9 @@ import { VOTERS_BYTES_MAX } from '../../../limits.ts'
 import { type Person, personKey } from '../../../reading/voters/directory.ts'
 import { numberKey } from '../../../reading/voters/names.ts'
 import { type Registered, readRegisterFile, type SpareLine } from '../register.ts'
-import { ADDED_FILE } from './lines.ts'
+
+/** The people whom a registrar has asked to add. The file lies beside the register. */
+export const ADDED_FILE = 'register-added.json'
 
 /** The registers of the elections that share one set of codes. A single election is its only paper. */
 export interface Registers<P extends Paper = Paper> {

@@ -1,0 +1,109 @@
+/** Chooses the spare letter that a person gets. All of the person's ballot papers give out the same one. */
+import type { Client } from '../../../../../client/index.ts'
+import type { ElectionRecord, VoterChange } from '../../../../../core/ledger/index.ts'
+import { waitingRequests } from '../../../reading/chain/standing.ts'
+import { type Person, personKey } from '../../../reading/voters/directory.ts'
+import type { SpareLine } from '../register.ts'
+import { type ElectionCodes, isLive, isUnusedOn, numberOn, type VoterRegister } from '../voter-register.ts'
+
+interface PersonChange {
+  readonly kind: VoterChange['kind']
+  readonly person: Person
+}
+
+interface Progress {
+  /** The spare letter that the person has now. */
+  readonly held: number | undefined
+  /** The letter that an earlier attempt gave out in only some elections. */
+  readonly begun: number | undefined
+  /** The elections that lack the change. */
+  readonly elections: readonly ElectionCodes[]
+}
+
+interface LetterRequest extends Omit<Progress, 'held'> {
+  readonly person: Person
+  readonly weight: bigint
+  /** Returns the seat of the registrar who will sign. */
+  readonly seatIn: (record: ElectionRecord) => number
+}
+
+/** Says how far a change has come in the elections that need it. */
+export function progressOf(
+  register: VoterRegister,
+  { kind, person }: PersonChange,
+  all: readonly ElectionCodes[],
+): Progress {
+  const numbers = register.elections
+    .filter((codes) => isLive(codes, kind))
+    .flatMap((codes) => numberOn(codes, register.currentCode(person, codes)) ?? [])
+  const begun =
+    kind === 'remove' ? undefined : numbers.find((number) => all.some((codes) => isUnusedOn(codes, number)))
+  const elections = all.filter((codes) => begun === undefined || isUnusedOn(codes, begun))
+  return { held: numbers[0], begun, elections }
+}
+
+/** Returns the number of the letter to hand out; undefined if no letter of this weight is left. */
+export async function nextLetter(
+  client: Pick<Client, 'voter'>,
+  register: VoterRegister,
+  request: LetterRequest,
+): Promise<number | undefined> {
+  const { weight, begun, elections } = request
+  const fitting = register.unusedSpares.filter(
+    (one) => one.weight === weight && elections.every((codes) => isUnusedOn(codes, one.number)),
+  )
+  const number = begun ?? bestSpare(register, fitting, request)
+  if (number === undefined) return undefined
+  // The register is another registrar's word, so the roll must confirm the weight.
+  for (const { record, spares } of elections) {
+    const entry = await client.voter(record.draft.uuid, spares.get(number)!)
+    if (!entry.isOnRoll || entry.weight !== weight) return undefined
+  }
+  return number
+}
+
+/** Returns the ledger's form of a change that hands out the letter with this number. */
+export function changeOn(
+  register: VoterRegister,
+  codes: ElectionCodes,
+  { kind, person }: PersonChange,
+  number: number,
+): VoterChange {
+  const [credential, spare] = [register.currentCode(person, codes)!, codes.spares.get(number)!]
+  if (kind === 'add') return { kind, spare, person: register.tagOf(person) }
+  return kind === 'remove' ? { kind, credential } : { kind, credential, spare }
+}
+
+/**
+ * Prefers a spare that is requested for this person, then a free one. Never signs one for two people. With
+ * several papers, any request for another person bars a spare, because it could still be made on its paper.
+ */
+function bestSpare(
+  register: VoterRegister,
+  spares: readonly SpareLine[],
+  { person, seatIn }: LetterRequest,
+): number | undefined {
+  const claims = register.elections.flatMap((codes) =>
+    waitingRequests([codes.record]).flatMap(({ request: { change }, signers }) => {
+      if (!('spare' in change)) return []
+      const other = register.personIn(codes, change)
+      const isSame = other !== undefined && personKey(other) === personKey(person)
+      return [
+        {
+          number: numberOn(codes, change.spare),
+          isSame,
+          bars: register.elections.length > 1 || signers.includes(seatIn(codes.record)),
+        },
+      ]
+    }),
+  )
+  const on = (number: number): typeof claims => claims.filter((claim) => claim.number === number)
+  const allowed = spares
+    .map(({ number }) => number)
+    .filter((number) => on(number).every(({ isSame, bars }) => isSame || !bars))
+  return (
+    allowed.find((number) => on(number).some(({ isSame }) => isSame)) ??
+    allowed.find((number) => on(number).length === 0) ??
+    allowed[0]
+  )
+}

@@ -1,7 +1,7 @@
 /** Finds out what the network allows a new draft to have. */
 
 import { createUuid } from '../../../core/election/index.ts'
-import { applies, NEWEST_VERSION } from '../../../core/ledger/index.ts'
+import { applies, type ElectionRecord, NEWEST_VERSION } from '../../../core/ledger/index.ts'
 import { systemRandom } from '../../../node/random.ts'
 import { isChangeable } from '../../office/plans/changes/scope.ts'
 import type { PlanContext } from '../../office/plans/drafts/plan.ts'
@@ -41,6 +41,13 @@ async function protocolVersion({ network }: Desk): Promise<number> {
   return governance === undefined ? NEWEST_VERSION : versionIn(governance)
 }
 
+/** Returns the record as a cancellation would leave it; unchanged if the registrars cannot cancel it. */
+export function asIfCancelled(record: ElectionRecord, now: number): ElectionRecord {
+  if (!isChangeable(record, now)) return record
+  // Without the time, an abandoned election with a board looks like one that has reached its count.
+  return { ...record, phase: 'abandoned', course: { ...record.course, cancelledAt: now } }
+}
+
 /** Returns what the office needs to plan a publication. A desk without an administrator can only preview it. */
 export async function planContext(desk: Desk, file: unknown, directory: string): Promise<PlanContext> {
   const network = desk.network!
@@ -54,8 +61,7 @@ export async function planContext(desk: Desk, file: unknown, directory: string):
     findRecord: async (uuid) => {
       const record = (await network.election(uuid)).value?.record
       // A correction is checked in full before its original is cancelled.
-      const isDoomed = record && uuid === fieldsIn(file).corrects && isChangeable(record, desk.now)
-      return isDoomed ? { ...record, phase: 'abandoned' } : record
+      return record && uuid === fieldsIn(file).corrects ? asIfCancelled(record, desk.now) : record
     },
   }
 }

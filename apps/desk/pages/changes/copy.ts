@@ -24,7 +24,7 @@ import { withReachableOpening } from '../../model/changes/correction.ts'
 import { decisionsOf } from '../../model/ending.ts'
 import { ownRecord } from '../../model/members.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { surroundingsOf } from '../../model/surroundings.ts'
+import { asIfCancelled, surroundingsOf } from '../../model/surroundings.ts'
 import { isAdministratorOf, isCorrectable } from '../../model/tasks/correction.ts'
 import { hasDigits } from '../../model/tasks/digits.ts'
 import type { Situation } from '../../model/tasks/task.ts'
@@ -107,7 +107,7 @@ async function correctionOf(
   const { uuid, closesAt } = record.draft
   if (!record.safeguards || !isAdministratorOf(record, situation) || !isCorrectable(record, request.now))
     return undefined
-  if (whyUncorrectable({ ...record, phase: 'abandoned' }) !== undefined) return undefined
+  if (whyUncorrectable(asIfCancelled(record, request.now)) !== undefined) return undefined
   // Only from protocol version 5 on does the copy of an electorate take its place in the poll.
   const { client } = await request.network!.connection()
   if (!applies('endings', record) && (await electoratesWith(client, uuid))) return undefined

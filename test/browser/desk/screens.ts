@@ -122,7 +122,7 @@ function internalIn(text: string): readonly string[] {
 function measure(): { text: string; whole: string; boxes: string[] } {
   const main = document.querySelector('main') ?? document.body
   const shown = [...main.querySelectorAll<HTMLElement>('*')].filter(
-    (one) => one.checkVisibility() && !one.closest('.heard'),
+    (one) => one.checkVisibility() && !one.closest('.heard, #answers'),
   )
   const ids = new Set(`${location.href} ${main.innerHTML}`.match(/(?<=election=|#)\w{14,}/g))
   const whole = [...document.body.querySelectorAll(':not(script, style)')]

@@ -25,7 +25,7 @@ describe('paper totals that two registrars sign', () => {
   it('are typed once and blind on one form, which can leave a paper out and correct another', () =>
     withPapers(
       async ({ browser, chain, records, id: election }) => {
-        const roll = b.aRoll(170)
+        const roll = b.aRoll(180)
         for (const { draft } of records()) {
           const { draft: _, ...steps } = b.aPreparation(chain.networkId, draft, roll)
           b.extend(chain, Object.values(steps).flat())

@@ -184,14 +184,13 @@ class VerifierPool implements BallotVerifier {
     const isCrowd = areFew && since - this.#fewAt < CROWD_GAP_MS
     if (areFew) this.#fewAt = since
     if (!areFew) this.#dispatch()
+    // The ballots that `cast-batches.ts` has held arrive one by one in this turn of the event loop.
+    else if (!isCrowd) setImmediate(() => this.#dispatch())
     else
-      this.#gathering ??= setTimeout(
-        () => {
-          this.#gathering = undefined
-          this.#dispatch()
-        },
-        isCrowd ? VERIFIER_GATHER_MS : 0,
-      )
+      this.#gathering ??= setTimeout(() => {
+        this.#gathering = undefined
+        this.#dispatch()
+      }, VERIFIER_GATHER_MS)
   }
 
   #enqueue(job: BallotJob, urgency: Urgency, since: number, call: Call, index: number): void {

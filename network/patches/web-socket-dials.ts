@@ -24,7 +24,7 @@ const OPTIONS = {
 
 /**
  * Sends the upgrade request, and aborts it if the response exceeds `MAX_UPGRADE_BYTES`. Otherwise Node.js
- * would parse any number of interim (1xx) responses.
+ * would skip any number of empty lines before it.
  */
 function sendWithLimit(request: ClientRequest): void {
   request.once('socket', (socket) => {

@@ -77,9 +77,11 @@ describe('threads that verify ballots', () => {
     const pool = createVerifierPool({ threads: 1, logger, onFailure, meter })
     const election = anElectionNamed('together')
     const jobs = accelerated(jobsOf(election, ballotsOf(election, 41)))
-    // The first batch waits for the thread to start, so its ballot seems to take very long.
-    await Promise.all(jobs.map((job) => pool.verify([job], 'normal')))
-    assert.deepEqual(sizes, [1, 40])
+    // The first batch waits for the thread to start, so its ballots seem to take very long.
+    const first = jobs.slice(0, 2).map((job) => pool.verify([job], 'normal'))
+    await new Promise(setImmediate)
+    await Promise.all([...first, ...jobs.slice(2).map((job) => pool.verify([job], 'normal'))])
+    assert.deepEqual(sizes, [2, 39])
     await pool.stop()
   })
 

@@ -52,6 +52,8 @@ export interface SlowNetwork {
   /** Returns the time since the start. */
   now(): number
   sleep(ms: number): Promise<void>
+  /** Stops the time during work that asks no peer but takes real time, such as loading code. */
+  atOnce(work: Promise<unknown>): Promise<unknown>
   /** The questions so far, in the order in which they were sent. */
   readonly asked: readonly Asked[]
   /** The times at which the voter was told that a read waits in line. */
@@ -83,8 +85,14 @@ export async function aSlowNetwork(chain: TestChain, options: SlowNetworkOptions
     const holds = { now: clock.monotonic, sleep }
     addresses.push((await aPeer(hub, name, view, { submit, holds, ...peer })).address)
   }
+  let timeless: Promise<unknown> | undefined
   const tick = async (): Promise<void> => {
     await clock.settle()
+    if (timeless !== undefined) {
+      await timeless.catch(() => undefined)
+      timeless = undefined
+      return
+    }
     // Skip the ticks in which nothing is due.
     const quietMs = Math.min(
       (clock.nextTimer() ?? Number.POSITIVE_INFINITY) - clock.now(),
@@ -131,7 +139,7 @@ export async function aSlowNetwork(chain: TestChain, options: SlowNetworkOptions
     await done.finally(voter.close)
     return ms
   }
-  return { now: clock.monotonic, sleep, asked, busy, run }
+  return { now: clock.monotonic, sleep, atOnce: (work) => (timeless = work), asked, busy, run }
 }
 
 function sleepOn(clock: ManualClock, ms: number): Promise<void> {

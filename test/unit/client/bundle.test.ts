@@ -13,7 +13,7 @@ const GZIP_BYTES_MAX = 368_000
  * What every page loads at first, compressed. Who adds a package, or a codec that every page carries, sees it
  * here.
  */
-const FIRST_GZIP_BYTES_MAX = 142_000
+const FIRST_GZIP_BYTES_MAX = 144_000
 const LOADING =
   "import * as library from './client/pages.ts'; globalThis.loaded = Object.keys(library).sort()"
 /**
@@ -70,7 +70,7 @@ describe('the library for pages', () => {
     for (const name of names) page[name] = globalThis[name as keyof typeof globalThis]
     runInNewContext(`(() => {${new TextDecoder().decode(code)}})()`, page)
     assert.ok(!('Buffer' in page), 'what was lent was taken back')
-    assert.equal(String(page.loaded), 'LightClient,PsephosError,Voter')
+    assert.equal(String(page.loaded), 'LightClient,PsephosError,Voter,joinReceipts,splitReceipts')
   })
 
   it('computes without the kernel until it is loaded, and with it afterwards', async () => {

@@ -11,19 +11,15 @@ import {
 /** Does what a page does. Returns the time from the first question on. */
 async function vote(options: SlowNetworkOptions) {
   const { chain, vote } = aLongElection()
-  let loadingMs = 0
-  const { run, asked, sleep, now } = await aSlowNetwork(chain, options)
+  const { run, asked, sleep, atOnce } = await aSlowNetwork(chain, options)
   const ms = await run(async (voter) => {
     await sleep(500)
     await voter.election(vote.election)
     await voter.lookUp(vote)
-    // Virtual time passes while the code for custody loads.
-    const from = now()
-    await voter.custody(vote.election)
-    loadingMs = now() - from
+    await atOnce(voter.custody(vote.election))
     await voter.cast(vote)
   })
-  return { ms: ms - 500 - loadingMs, asked, protocols: asked.map(({ protocol }) => protocol) }
+  return { ms: ms - 500, asked, protocols: asked.map(({ protocol }) => protocol) }
 }
 
 describe("a voters' page that a node has served", () => {

@@ -117,8 +117,9 @@ describe('a dialled WebSocket', () => {
       await refusalOf((request) => Buffer.concat([Buffer.from(headersFor(request)), answer]))
     })
 
-  it('T32 is closed if the interim answers do not end', async () => {
-    const { cause } = await refusalOf(() => Buffer.from('HTTP/1.1 100\r\n\r\n'.repeat(10_000)))
+  it('T32 is closed if the answer never begins', async () => {
+    await refusalOf(() => Buffer.from('HTTP/1.1 100\r\n\r\n'.repeat(10_000)))
+    const { cause } = await refusalOf(() => Buffer.from('\r\n'.repeat(80_000)))
     assert.match(`${cause}`, /the answer is too long/)
   })
 })

@@ -103,7 +103,8 @@ function columnsOf(
 ): readonly (readonly string[])[] {
   const { columns, heading } = layout
   const isInNames = kindOf(heading?.cells[columns.name[0]!] ?? '') === kind
-  const isOfHouses = kind === 'id' && columns.id === columns.houseNumber
+  const { street = [], line = [] } = layout.roles
+  const isOfHouses = kind === 'id' && [columns.houseNumber, ...street, ...line].includes(columns.id)
   return [
     isOfHouses ? [] : voters.map((voter) => voter[kind] ?? ''),
     voters.map(({ name }) => (isInNames || (kind === 'email' && name.includes('@')) ? name : '')),

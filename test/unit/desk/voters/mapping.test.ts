@@ -193,6 +193,23 @@ describe('the mapping of a list at the desk', () => {
       assert.deepEqual(await take(), ['pia@club.example 12', 'quin@club.example 1'])
     }))
 
+  it('offers to tell namesakes apart by their addresses, which other voters may share', () =>
+    withClerk(async ({ folder, upload, press, answer, take }, scene) => {
+      const list =
+        'Name,Street,Town\nEva Roth,Oak St 4,Linden\nEva Roth,Ash St 9,Linden\nBo Roth,Ash St 9,Linden\n'
+      await upload(list.replace('Oak St 4', 'ash st 9'))
+      assert.doesNotMatch(await answer(), /by-address/)
+      await upload(list)
+      assert.match(await answer(), /Oak St 4 \/ Ash St 9.*apart by address.*Leave out line 3/s)
+      assert.doesNotMatch(await press('by-address'), /same number/)
+      assert.deepEqual(await take(), ['Eva Roth 1', 'Eva Roth 1', 'Bo Roth 1'])
+      const station = await openPolling(scene, folder.uuid)
+      await station.upload('Name,Street,Town\nEva Roth,Ash St 9,Linden\n', 'paper')
+      const ticked = await station.press('take')
+      assert.match(ticked, /Eva Roth.*Ash St 9/s)
+      assert.doesNotMatch(ticked, /Oak St|Bo Roth/)
+    }))
+
   it('leaves out or keeps any line', () =>
     withClerk(async ({ upload, press, answer, take }) => {
       await upload('Name\nAl\nBo\nCy\nDi\nAl\nEd\nFay\nGus\nHal\nTotal\n')

@@ -2,6 +2,7 @@
 import type { Texts } from '../../../../locales/compiled/desk.ts'
 import type { Html } from '../../../../office/html.ts'
 import type { Layout } from '../../../../office/reading/voters/layout.ts'
+import { nameKey } from '../../../../office/reading/voters/names.ts'
 import type { LineFault, VoterRefusal } from '../../../../office/reading/voters/voter-list.ts'
 import type { ListView } from '../../../model/voters/list.ts'
 import { details, largePanel, panelOf, paragraph } from '../../frame/components.ts'
@@ -23,6 +24,20 @@ export function faultOf({ list }: ListView): LineFault | undefined {
 export function linesToSkip(view: ListView): readonly number[] {
   const fault = faultOf(view)
   return fault?.lines.slice(fault.kind === 'twice' ? 1 : 0) ?? []
+}
+
+/** Finds the column in which two refused namesakes have different addresses, if the list has no voter numbers. */
+export function namesakeAddresses(
+  view: ListView,
+): { readonly column: number; readonly cells: readonly string[] } | undefined {
+  const fault = faultOf(view)
+  if (fault?.kind !== 'twice' || view.layout === undefined) return undefined
+  const { id = [], line = [], street = [] } = view.layout.roles
+  if (id.length > 0) return undefined
+  const rows = view.layout.rows.filter(({ number }) => fault.lines.includes(number))
+  return [...street, ...line]
+    .map((column) => ({ column, cells: rows.map(({ cells }) => cells[column] ?? '') }))
+    .find(({ cells }) => new Set(cells.map(nameKey).filter(Boolean)).size === rows.length)
 }
 
 export function refusalHtml(texts: Texts, error: VoterRefusal, layout: Layout | undefined): Html | undefined {

@@ -23,7 +23,7 @@ import type { FieldErrors, PageRequest, Screen } from '../../page.ts'
 import { columnFields, columnsFrom } from './columns.ts'
 import { askedLines, lineFields, linesFrom } from './doubts.ts'
 import { fileOptionsFrom, fileQuestions } from './file.ts'
-import { faultOf, linesToSkip, refusalHtml } from './refusal.ts'
+import { faultOf, linesToSkip, namesakeAddresses, refusalHtml } from './refusal.ts'
 import { rowsFields, rowsFrom } from './rows.ts'
 import { decimalFields, mayHaveVotes, votesFields, votesFrom } from './votes.ts'
 
@@ -177,11 +177,16 @@ export async function questionScreen(
   const lines = linesToSkip(view)
   const skip = lines.length === 1 ? t.skipLine({ line: lines[0]! }) : t.skipLines({ count: lines.length })
   const maySkip = lines.length > 0 && lines.length < layout.rows.length
+  const addresses = current.kind === 'voters' && namesakeAddresses(view)?.cells.join(' / ')
   return screen(
     t.refused,
     refusal,
-    paragraph(t.remedies),
-    maySkip && formOf(current, actions(button(skip, 'skip', 'secondary'))),
+    paragraph(addresses ? t.otherAddresses({ addresses }) : t.remedies),
+    maySkip &&
+      formOf(
+        current,
+        actions(addresses ? button(t.byAddress, 'by-address') : undefined, button(skip, 'skip', 'secondary')),
+      ),
   )
 }
 
@@ -261,6 +266,15 @@ async function answerIn(
       return decimalSign === '.' || decimalSign === ','
         ? { ...offered, options: { ...options, decimalSign } }
         : unanswered
+    }
+    case 'preview by-address': {
+      const found = namesakeAddresses(view)
+      return (
+        found && {
+          ...offered,
+          options: { ...options, ...withRoles(options, { ...layout.roles, id: [found.column] }) },
+        }
+      )
     }
     case 'preview skip':
       return {

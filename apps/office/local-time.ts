@@ -104,6 +104,11 @@ export function fieldTime(ms: number, timeZone: string): string {
   return clockTime(ms, timeZone).slice(0, 16)
 }
 
+/** Writes a moment briefly, and alike in all languages: `2027-05-02 08:00 UTC+03:00`. */
+export function briefTime(ms: number, timeZone: string): string {
+  return `${fieldTime(ms, timeZone)} ${isUtc(timeZone) ? 'UTC' : offsetText(ms, timeZone)}`
+}
+
 /** Returns the client's formatter for a language, with times by the newest data. Each names its zone. */
 export function localFormat(tag: string): Format {
   const format = createFormat(tag)

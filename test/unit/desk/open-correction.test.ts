@@ -1,19 +1,31 @@
 import { strict as assert } from 'node:assert'
+import { unwrap } from '../../../core/base/index.ts'
+import { createBallot, credentialSecret } from '../../../core/election/index.ts'
 import { elections, isCopy, statusOf } from '../../../core/ledger/index.ts'
-import { generated, openPapers, succeeded, WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
+import { openPapers, WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
+import { PASSPHRASE } from '../../support/desk/desk.ts'
 import { dayIn, formFields } from '../../support/desk/desk-drafts.ts'
+import { plainCodes } from '../../support/desk/plain-codes.ts'
+import { bringList } from '../../support/desk/registrar.ts'
+import { codesIn } from '../../support/desk/spares.ts'
+import {
+  aPreparation,
+  aRoll,
+  beleniosOf,
+  cast,
+  extend,
+  recordOf,
+  seededRandom,
+} from '../../support/ledger/ledger-builders.ts'
 
 describe('a correction while people vote', () => {
-  it('begins with the edit, and ends with a published copy', () =>
+  it('begins with the edit, and ends with an open copy that takes the old codes', () =>
     withPapers(
       async (scene) => {
-        const { id, as, save, records, chain } = scene
-        const files = [
-          `${await generated(scene)}/registers.zip`,
-          '--voters',
-          await save('own.csv', WARD_LIST),
-        ]
-        succeeded(await as('registrar 1', 'roll', 'publish', id, ...files, '--yes'))
+        const { id, browser, folder, records, chain } = scene
+        await bringList(browser, id, WARD_LIST)
+        await browser.send('codes', { election: id, passphrase: PASSPHRASE })
+        const [code] = codesIn(plainCodes(folder, id, 'credentials.csv'))
         openPapers(scene)
         assert.equal(statusOf(records()[0]!), 'open')
 
@@ -26,11 +38,27 @@ describe('a correction while people vote', () => {
         await clerk.send('draft', { ...fields, 'answer-1-1': 'Aye', does: 'check' })
         // The test's chain is ahead of the desk's clock, so the desk does not postpone the opening by itself.
         const details = formFields((await clerk.open(`draft?election=${fields.election}&step=details`)).text)
-        const signed = await clerk.sign(
-          await clerk.send('draft', { ...details, 'opens-date': dayIn(3), does: 'check' }),
-        )
+        const review = await clerk.send('draft', {
+          ...details,
+          'opens-date': dayIn(3),
+          'closes-date': dayIn(6),
+          does: 'check',
+        })
+        assert.match(review.text, /Correction: [^<]*-\d\d 08:00 UTC → [\d-]{10} 08:00 UTC/)
+        assert.doesNotMatch(review.text, /Deadline/)
+        await clerk.sign(review)
         assert.deepEqual(records().map(statusOf), ['cancelled', 'open', 'open'])
-        assert.equal(elections(chain.state).filter(isCopy).length, 1, signed.text)
+
+        const { draft } = elections(chain.state).find(isCopy)!
+        const { uuid } = draft
+        extend(chain, aPreparation(chain.networkId, draft, aRoll(1)).keys)
+        extend(chain, [], draft.opensAt)
+        assert.equal(statusOf(recordOf(chain, uuid)), 'open')
+        const secret = credentialSecret(uuid, code!)
+        extend(chain, [
+          cast(unwrap(createBallot(beleniosOf(chain, uuid), secret, [[1, 0]], seededRandom('copy')))),
+        ])
+        assert.equal(recordOf(chain, uuid).voted, 1)
       },
       {
         closesAt: `${dayIn(5)}T08:00:00Z`,

@@ -94,6 +94,7 @@ async function review(request: PageRequest, edit: DeskElection, form?: Form): Pr
   const isCarried = onPaper > 0 ? carry === 'yes' : undefined
   const whole = await planHtml(request, edit, draft, plan.publication)
   const isPlain = rows.every((row) => row.isPlain) && accessOf(draft) === 'letters'
+  const signatures = plan.ending?.act === 'change' ? signaturesUnder(plan.ending.requests, now) : undefined
   const signing: Signing<CorrectionPlan> = {
     ...frame,
     plan,
@@ -105,7 +106,8 @@ async function review(request: PageRequest, edit: DeskElection, form?: Form): Pr
       effectsHtml(request, plan, isCarried),
     ],
     more: [editLinks(texts, uuid), isPlain && details(texts.draft.title, whole), rulesLink(texts, uuid)],
-    signatures: plan.ending?.act === 'change' ? signaturesUnder(plan.ending.requests, now) : undefined,
+    // The deadline is the time at which a waiting request lapses. After the last signature, none waits.
+    signatures: signatures && signatures.missing <= 1 ? { ...signatures, deadline: undefined } : signatures,
     button: texts.correction.sign,
     sign: (approved, session) => signCorrection(request, edit, approved, session, isCarried),
     next: linkTo(PATH, { election: uuid }),
@@ -154,8 +156,8 @@ function reasonOf(texts: LocalTexts, { draft }: ElectionRecord, rows: readonly D
   const t = texts.correction
   const pairs = rows
     .filter(({ label }) => label !== texts.draft.opens)
-    .map(({ label, before, after }): [string, string] =>
-      before + after === '' ? [label, t.outcome] : [before, after],
+    .map(({ label, before, after, brief }): readonly [string, string] =>
+      before + after === '' ? [label, t.outcome] : (brief ?? [before, after]),
     )
   return correctionReason(t.title, pairs.length > 0 ? pairs : [[draft.name, t.outcome]])
 }

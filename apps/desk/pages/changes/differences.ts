@@ -9,17 +9,20 @@ import {
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
 import { html, userText } from '../../../office/html.ts'
+import { briefTime } from '../../../office/local-time.ts'
 import { type Difference, differencesOf, TIME_PATH } from '../../../office/reading/drafts/differences.ts'
 import { type DraftWords, draftWords, ruleOf } from '../draft/preview.ts'
 import { type Content, type Fact, facts, heading } from '../frame/components.ts'
 import { type LocalTexts, previewFormatOf } from '../frame/format.ts'
-import { changeWords } from './parts.ts'
+import { changeWords, zoneOf } from './parts.ts'
 
 export interface DifferenceRow {
   readonly label: string
   /** Both are empty if words cannot show the difference, as between two pictures. */
   readonly before: string
   readonly after: string
+  /** Two times in a form that is short enough for a public reason. */
+  readonly brief?: readonly [before: string, after: string] | undefined
   /** Whether one text or time replaces another, so that the row needs no context. */
   readonly isPlain: boolean
 }
@@ -48,7 +51,11 @@ export async function differenceRows(
       const [before = '', after = ''] = [difference.before, difference.after].map((one) =>
         valueText(texts, path, one),
       )
-      rows.push({ label, before, after, isPlain: before !== '' && after !== '' })
+      const time = (value: unknown): string => (value ? briefTime(Number(value), zoneOf(copy)) : '')
+      const brief = TIME_PATH.test(path.join('.'))
+        ? ([time(difference.before), time(difference.after)] as const)
+        : undefined
+      rows.push({ label, before, after, brief, isPlain: before !== '' && after !== '' })
     } else {
       const topic = path[0] === 'provisions' ? provisions : topicOf(words, path)
       topics.set(topic.label, topic)

@@ -82,14 +82,17 @@ export function overviewRows(
 }
 
 function turnoutText(decision: Decision, { verdict: t, format }: VerdictWords): string | undefined {
-  const { eligible, voters } = decision.turnout
+  const { eligible, voters, ballots } = decision.turnout
   if (!eligible) return undefined
   const { share, offRoll } = turnoutShare(decision, format)
-  return t.overview.turnout({
+  const turnout = t.overview.turnout({
     share,
     voted: format.number(voters.sum - offRoll),
     all: format.number(eligible),
   })
+  // A paper ballot without a strike may be a voter's second ballot, so it stands beside the share.
+  const surplus = decision.uncertain?.surplus ?? (ballots.paper ?? 0n) - (voters.paper ?? 0n)
+  return surplus > 0 ? t.overview.unmatched({ turnout, number: format.number(surplus) }) : turnout
 }
 
 /** Returns the answers that have won a seat; undefined if the verdict is of another kind. */

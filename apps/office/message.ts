@@ -24,3 +24,8 @@ export function someOf<T>(texts: Texts, items: readonly T[], write: (item: T) =>
   const count = items.length - NAMED_IN_WARNING_MAX
   return count > 0 ? texts.list.more({ first, count }) : first
 }
+
+/** Lists names, each in its own quotation marks. */
+export function quotedList(texts: Texts, names: readonly string[]): string {
+  return names.map((text) => texts.list.quoted({ text })).join(', ')
+}

@@ -82,26 +82,36 @@ export function awaitedLines(
   return [why, (fails ? t.course.failsAt : t.course.deadline)({ time: changeTime(deadline, words) })]
 }
 
-/** Says that the voting has ended and why the count waits, in any protocol version. */
-export function waitLines(election: ElectionRecord, words: ChangeWords): readonly string[] {
+/** Says that the voting has ended and why the count waits. `papers` are all ballot papers of the vote. */
+export function waitLines(
+  election: ElectionRecord,
+  words: ChangeWords,
+  papers: readonly ElectionRecord[] = [election],
+): readonly string[] {
   const { heldUntil: deadline, reopenUntil = 0 } = election.course ?? {}
   if (deadline === undefined || !awaitsCount(election)) return []
   const t = words.changes.course
   const awaits = election.ending?.awaits
   const figures = reconciliationOf(election)
   if (awaits !== undefined)
-    return [t.closed, ...awaitedLines(figures, words), ...releaseLines(figures, words)]
+    return [t.closed, ...awaitedLines(figures, words), ...releaseLines(figures, papers, words)]
   const sentence = reopenUntil >= deadline ? t.heldByStandstill : t.heldByOthers
   return [sentence({ time: changeTime(deadline, words) })]
 }
 
 /** Says that the awaited release is made, or which ballots it would seal. */
 function releaseLines(
-  { awaits, releasedAt, toBeSealed }: Reconciliation,
+  { awaits, releasedAt }: Reconciliation,
+  papers: readonly ElectionRecord[],
   words: ChangeWords,
 ): readonly string[] {
   if (awaits !== 'release') return []
   const t = words.changes.reconciliation
   if (releasedAt !== undefined) return [t.released({ time: changeTime(releasedAt, words) })]
-  return toBeSealed === undefined ? [] : [t.staysSealed({ ballots: words.format.number(toBeSealed) })]
+  const counts = papers.flatMap((paper) => {
+    const { toBeSealed } = reconciliationOf(paper)
+    if (toBeSealed === undefined) return []
+    return words.format.number(toBeSealed) + (papers.length > 1 ? ` (${words.name(paper.draft.name)})` : '')
+  })
+  return counts.length === 0 ? [] : [t.staysSealed({ ballots: words.format.names(counts) })]
 }

@@ -70,7 +70,11 @@ export function withdrawalLines(record: Changed, words: ChangeWords): readonly s
 /**
  * Says whether an election is cancelled, has failed, has another closing, or waits for its opening or count.
  */
-export function courseLines(record: ElectionRecord, words: ChangeWords): readonly string[] {
+export function courseLines(
+  record: ElectionRecord,
+  words: ChangeWords,
+  papers?: readonly ElectionRecord[],
+): readonly string[] {
   const t = words.changes
   const cancellation = cancellationOf(record)
   if (cancellation !== undefined) {
@@ -82,7 +86,7 @@ export function courseLines(record: ElectionRecord, words: ChangeWords): readonl
   return [
     ...(record.course?.awaitsOpening ? [t.provisions.opensByHand] : []),
     ...movedLines(record, words),
-    ...waitLines(record, words),
+    ...waitLines(record, words, papers),
   ]
 }
 

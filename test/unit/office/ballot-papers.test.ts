@@ -91,7 +91,7 @@ describe('a list of voters for several ballot papers', () => {
   it('has its unused and missing values named', () => {
     assert.match(
       allotted('Name,Ward\nAda,1\nBen,2\nCy,22\nDora,').doubts,
-      /"22" \(1\), "" \(1\).*no voter has them: "Old town"/,
+      /"22" \(1\), empty cell \(1\).*no voter has them: "Old town"/,
     )
   })
 

@@ -2,7 +2,14 @@
 
 import { missingNames } from '../../../../client/index.ts'
 import { equalBytes } from '../../../../core/base/index.ts'
-import { applies, hasCountBegun, isDraft, isVoid, missingPieces } from '../../../../core/ledger/index.ts'
+import {
+  applies,
+  awaitsCount,
+  hasCountBegun,
+  isDraft,
+  isVoid,
+  missingPieces,
+} from '../../../../core/ledger/index.ts'
 import { rollsLeft } from '../../../office/plans/rolls/maker.ts'
 import type { SignedRoll } from '../members.ts'
 import { recordsOf } from '../members.ts'
@@ -224,7 +231,8 @@ export const letters: Rule = onlyWithCodes((situation) => {
     return isSent ? done('letters') : passed('letters')
   if (situation.acceptedRoll === undefined) return blocked('letters', 'roll-not-accepted')
   if (situation.acceptedRoll !== files.roll) return blocked('letters', 'other-roll')
-  return isSent ? done('letters') : todo('letters')
+  if (isSent) return done('letters')
+  return awaitsCount(slowest?.record) ? passed('letters') : todo('letters')
 })
 
 /** The task of sending the key of the return codes. The letters do not wait for it. */

@@ -66,7 +66,7 @@ async function show(request: PageRequest, election: DeskElection): Promise<Scree
   return {
     title: t.title,
     body: [
-      await courseHtml(request, scope.own.find(hasTooFewBallots) ?? record),
+      await courseHtml(request, scope.own.find(hasTooFewBallots) ?? record, election.papers && scope.own),
       reopeningProblems(scope.all, now).map(({ message }) => paragraph(textOf(message, texts.tag))),
       requests.length > 0 && [heading(t.requests), requests],
       offers.length > 0 && [heading(t.offers), list(offers, 'tasks')],

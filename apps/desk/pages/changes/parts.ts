@@ -28,7 +28,11 @@ export async function changeWords(texts: Texts, election: WithCompanion): Promis
 }
 
 /** Says whether an election is cancelled, has failed, has another closing, or why its count waits. */
-export async function courseHtml({ texts }: PageRequest, record: ElectionRecord): Promise<Html> {
-  const lines = courseLines(record, await changeWords(texts, record))
+export async function courseHtml(
+  { texts }: PageRequest,
+  record: ElectionRecord,
+  papers?: readonly ElectionRecord[],
+): Promise<Html> {
+  const lines = courseLines(record, await changeWords(texts, record), papers)
   return stack(lines.map((line) => paragraph(lineHtml(line))))
 }

@@ -141,7 +141,7 @@ async function screenOf(request: PageRequest, vote: DeskVote<DeskElection>): Pro
       record && statusOf(record) !== 'closed' && paragraph(statusText(texts, record)),
       first,
       outdatedListHtml(texts, election),
-      record && (await courseHtml(request, record)),
+      record && (await courseHtml(request, record, election.papers && recordsOf(election))),
       papers,
       parts,
       finished.length > 0 && details(t.finished, list(finished.map(rowOf), 'tasks')),

@@ -1,12 +1,10 @@
 /** The form in which a registrar accepts uncertain ballots that could change a verdict. */
-import { uncertainLines } from '../../../../client/verdict/index.ts'
 import { userText } from '../../../office/html.ts'
-import { isolated } from '../../../office/output/report/words.ts'
 import { type Contest, isVoidable } from '../../../office/plans/ending/declaration.ts'
-import { actions, details, heading, link, list, paragraph } from '../frame/components.ts'
+import { actions, details, heading, lead, link, list, paragraph } from '../frame/components.ts'
 import { button, electionForm, field, hidden } from '../frame/fields.ts'
 import { linkTo, type PageRequest, type Screen } from '../page.ts'
-import { decisionHtml, verdictWords } from '../results/tables.ts'
+import { decisionHtml } from '../results/tables.ts'
 import type { LotForm } from './lot.ts'
 
 /** Shows the uncertain ballots of these contests, and the ways to an end. `typed` is the clerk's reason. */
@@ -17,22 +15,29 @@ export async function differenceScreen(
   typed: string,
 ): Promise<Screen> {
   const t = texts.ending.difference
-  const words = await verdictWords(texts, isolated)
-  const parts = contests.map(async (contest) => {
-    const { election, decision } = contest
-    return [
-      decision.questions
-        .filter(({ isUncertain }) => isUncertain)
-        .map(({ question }) => [heading(userText(question.question)), list(uncertainLines(decision, words))]),
-      details(texts.ending.figures, await decisionHtml(texts, decision)),
-      isVoidable(contest) && paragraph(link(linkTo('change', { election, act: 'void' }), t.void)),
-    ]
-  })
+  const nameOf = ({ records }: Contest) => userText(records[0]!.draft.name)
+  const isSingle = contests.length === 1 && !canWait
+  const figures = contests.map(async (one) => [
+    !isSingle && lead(nameOf(one)),
+    await decisionHtml(texts, one.decision),
+  ])
+  const links = contests
+    .filter(isVoidable)
+    .map((one) =>
+      link(linkTo('change', { election: one.election, act: 'void' }), isSingle ? t.void : nameOf(one)),
+    )
+  const voiding = links.length > 0 && (isSingle ? paragraph(links) : [heading(t.void), list(links)])
   const form = electionForm('declare', uuid, [
     hidden('drawn', ''),
     field({ name: 'acceptance', label: t.reason, hint: texts.plans.reasonHint, value: typed }, errors),
     actions(button(t.accept, 'accept'), canWait && button(texts.ending.later, 'later', 'plain')),
   ])
-  const body = [overview, paragraph(t.story), await Promise.all(parts), form]
+  const body = [
+    overview,
+    details(texts.ending.figures, await Promise.all(figures)),
+    paragraph(t.story),
+    form,
+    voiding,
+  ]
   return { title: t.title, errors, body }
 }

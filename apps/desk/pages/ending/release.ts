@@ -1,6 +1,7 @@
 /** The page on which registrars compare ballots and voters, and release the count. */
 
 import { waitLines } from '../../../../client/changes/index.ts'
+import { groupBy } from '../../../../core/base/index.ts'
 import {
   awaitsCount,
   countDeadlineOf,
@@ -20,7 +21,7 @@ import { planRequests } from '../../../office/plans/changes/requests.ts'
 import { differenceIn, planRelease, readOriginals } from '../../../office/plans/ending/release.ts'
 import { planSignature } from '../../../office/plans/requests/cosign.ts'
 import { takesUnstrikes } from '../../../office/plans/voters/unstrike.ts'
-import type { Problem } from '../../../office/problem.ts'
+import { mergeProblems, type Problem } from '../../../office/problem.ts'
 import { requestsOf } from '../../../office/reading/chain/requests.ts'
 import { idOf } from '../../../office/reading/chain/standing.ts'
 import type { MissedRevocation } from '../../../office/register/codes/changes/later-changes.ts'
@@ -150,14 +151,18 @@ async function signing(
   )
   const lacksCopy = plan.problems.some(({ code }) => code === 'paper-cancelled')
   if ((doubtful.length > 0 || lacksCopy) && form?.text('despite') !== despite) {
+    // Ballot papers share their pages for strikes and totals. Each electorate of a poll has its own.
+    const homes = await Promise.all(records.map((one) => votersHomeOf(request, one)))
     const body = [
       figures,
-      plan.problems.map(({ code, message }) => paragraph(textOf(message, texts.tag), { 'data-code': code })),
+      mergeProblems(plan.problems).map(({ code, message }) =>
+        paragraph(textOf(message, texts.tag), { 'data-code': code }),
+      ),
       uncarried.length > 0 && list(uncarried.map((voter) => nameHtml(texts, voter, false))),
       heading(t.canMend),
-      doubtful.map((one) => [
-        records.length > 1 && subheading(userText(one.draft.name)),
-        mendsHtml(request, one),
+      [...groupBy(doubtful, (one) => homes[records.indexOf(one)]!)].map(([home, own]) => [
+        new Set(homes).size > 1 && subheading(userText(own[0]!.draft.name)),
+        mendsHtml(request, home, own),
       ]),
       lacksCopy && paragraph(link(linkTo('election', { election: election.uuid }), texts.draft.toTasks)),
       doubtful.length > 0 && paragraph(t.despiteStory),
@@ -180,7 +185,7 @@ async function signing(
       hasPaper && doubtful.length === 0 && paragraph(t.compare),
       hasDeadline && paragraph(t.release),
     ],
-    more: hasPaper && mendsHtml(request, election.slowest!.record),
+    more: hasPaper && mendsHtml(request, election.uuid, [election.slowest!.record]),
     button: title,
   }
   const response = await signingPage(request, page, form)
@@ -188,12 +193,12 @@ async function signing(
 }
 
 /** Links to the pages that correct an election's strikes and totals. */
-function mendsHtml({ texts }: PageRequest, record: ElectionRecord): Content {
-  const to = (page: string, text: string) => link(linkTo(page, { election: record.draft.uuid }), text)
+function mendsHtml({ texts }: PageRequest, election: string, records: readonly ElectionRecord[]): Content {
+  const to = (page: string, text: string) => link(linkTo(page, { election }), text)
   return list([
     to('paper', texts.elections.tasks.paper),
-    takesUnstrikes(record) && to('unstrike', texts.unstrike.agreed),
-    record.ending?.totals !== undefined && to('totals', texts.elections.tasks.totals),
+    records.some(takesUnstrikes) && to('unstrike', texts.unstrike.agreed),
+    records.some(({ ending }) => ending?.totals !== undefined) && to('totals', texts.elections.tasks.totals),
   ])
 }
 

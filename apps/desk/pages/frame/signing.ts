@@ -7,6 +7,7 @@ import { type Part, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
 import { openSession } from '../../../office/offices.ts'
 import { type Approved, type ApprovedSession, approve, hashOfPlan, type Plan } from '../../../office/plan.ts'
+import { mergeProblems } from '../../../office/problem.ts'
 import type { Signatures } from '../../../office/reading/chain/signatures.ts'
 import { FINALITY_TIMEOUT_S } from '../../limits.ts'
 import { heldKey, isRemoved, keyPath } from '../../store/keys.ts'
@@ -85,7 +86,9 @@ async function screenOf<P extends Plan>(
   const { texts, now } = request
   const { title, back, plan, summary, fields } = signing
   const doubts = [
-    ...plan.problems.map(({ code, message }) => paragraph(textOf(message, texts.tag), { 'data-code': code })),
+    ...mergeProblems(plan.problems).map(({ code, message }) =>
+      paragraph(textOf(message, texts.tag), { 'data-code': code }),
+    ),
     ...(plan.warnings ?? []).map(({ message }) => paragraph(textOf(message, texts.tag))),
   ]
   const form = postForm(signing.path, [

@@ -2,7 +2,7 @@
 import type { PaperSeries } from '../../../../core/election/rules/index.ts'
 import { type ElectionRecord, membershipOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
-import { type Html, html, listed, type Part, userText } from '../../../office/html.ts'
+import { type Html, html, type Part, userText } from '../../../office/html.ts'
 import { textOf } from '../../../office/message.ts'
 import type { CertifiedPapers } from '../../../office/reading/chain/papers.ts'
 import { type Allotment, audienceOf } from '../../../office/register/rolls/series/allot.ts'
@@ -19,9 +19,10 @@ export function seriesOfPaper(election: Members): string | undefined {
 
 export function audienceHtml(texts: Texts, series: PaperSeries, paper: number): Part {
   const audience = audienceOf(series, paper)
-  return audience === undefined
-    ? texts.table.title
-    : html`${userText(audience.column)} = ${listed(audience.values)}`
+  if (audience === undefined) return texts.table.title
+  // A value can have a comma.
+  const values = audience.values.map((value, i) => [i > 0 ? ' | ' : '', userText(value)])
+  return html`${userText(audience.column)} = ${values}`
 }
 
 /** Shows how many voters of a list get each paper, and what is wrong or doubtful about that. */

@@ -22,6 +22,7 @@ import {
 } from '../../../../core/ledger/index.ts'
 import { ENGLISH_VERDICTS } from '../../english.ts'
 import { OfficeError, usageError } from '../../error.ts'
+import { quotedList } from '../../message.ts'
 import type { Problem } from '../../problem.ts'
 import { requireSameQuestions } from '../../reading/chain/other-questions.ts'
 import { obstacleTo, waitingActs } from '../../reading/chain/standing.ts'
@@ -196,7 +197,8 @@ export function declarationProblems(contests: readonly Contest[], now: number): 
         (fact): Problem => ({
           code: `declares-${fact}`,
           field: [election],
-          message: (t) => t.ending[fact]({ name }),
+          message: (t) => t.ending[fact]({ names: quotedList(t, [name]) }),
+          shared: { name, message: (names) => (t) => t.ending[fact]({ names }) },
         }),
       )
   })

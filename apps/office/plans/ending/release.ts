@@ -15,6 +15,7 @@ import {
   unfinishedStrikes,
   type WithCompanion,
 } from '../../../../core/ledger/index.ts'
+import { quotedList } from '../../message.ts'
 import type { Problem } from '../../problem.ts'
 import { obstacleTo, waitingActs } from '../../reading/chain/standing.ts'
 import { oneLine } from '../../text.ts'
@@ -136,7 +137,9 @@ export function differenceIn(record: ElectionRecord): readonly Problem[] {
   const name = oneLine(record.draft.name)
   const message: Problem['message'] = ({ ending: t }) =>
     ballots === voters ? t.weightDiffers({ name }) : t.differs({ name, ballots, voters })
-  return [{ code: 'paper-differs', field: [record.draft.uuid, ballots, voters], message }]
+  const problem = { code: 'paper-differs', field: [record.draft.uuid, ballots, voters], message }
+  if (ballots === voters) return [problem]
+  return [{ ...problem, shared: { name, message: (names) => (t) => t.ending.severalDiffer({ names }) } }]
 }
 
 /** Returns the closed elections of a family that have too few ballots, while a reopening can bring more. */
@@ -148,8 +151,7 @@ export function reopenableAmong(all: readonly ElectionRecord[], now: number): re
 
 /** Says which reopenings the first agreed paper totals of a family would rule out. */
 export function reopeningProblems(all: readonly ElectionRecord[], now: number): readonly Problem[] {
-  const name = reopenableAmong(all, now)
-    .map(({ draft }) => oneLine(draft.name))
-    .join(', ')
-  return name === '' ? [] : [{ code: 'last-reopening', message: (t) => t.ending.lastReopening({ name }) }]
+  const names = reopenableAmong(all, now).map(({ draft }) => oneLine(draft.name))
+  if (names.length === 0) return []
+  return [{ code: 'last-reopening', message: (t) => t.ending.lastReopening({ names: quotedList(t, names) }) }]
 }

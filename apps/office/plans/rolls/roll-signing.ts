@@ -46,6 +46,7 @@ import {
 import type { ListedExchangeOptions } from '../../register/rolls/exchange/credentials.ts'
 import { noteHolders, warnOfUncomparedGroups } from '../../register/rolls/exchange/groups.ts'
 import { type Findings, withFindings } from '../../register/rolls/findings.ts'
+import { limitedPaperName } from '../../register/rolls/series/allot.ts'
 import type { RollFiles } from '../../register/rolls/series/registers.ts'
 import type { Reporter } from '../../reporter.ts'
 import { lookUntil } from '../../transact.ts'
@@ -182,9 +183,9 @@ async function checkFor(
   if (made) await requireMakersTurn(made, roll, input)
   requireEnoughVoters(record, rollOfPeople(roll).voters)
   await requireFitForReturnCodes(client, record)
+  const member = membershipOf(record)
   if (registrar !== undefined) {
     await requirePrintersRoll(client, record, { roll, directory: dirname(roll.file) }, registrar)
-    const member = membershipOf(record)
     if (id === uuid && member?.series.kind === 'papers')
       requireSameTerms(await fetchPapers(client, member.id))
     await warnOfDescriptions(client, uuid, findings.under('descriptions'))
@@ -202,6 +203,7 @@ async function checkFor(
   const weights = warnOfWeights(
     rollOfPeople(roll),
     isExchange ? { warn: () => {} } : findings.under('weights'),
+    member?.series.kind === 'papers' ? limitedPaperName(member.series, member.number) : undefined,
   )
   return { ...comparison, roll: sealed, record, terms, weights, isExchanged }
 }

@@ -33,5 +33,10 @@ export function groupValues(
 
 /** Lists values with their numbers of rows, as in `"yes" (3), "no" (2)`. */
 export function valuesMessage(groups: readonly ValueGroup[]): Message {
-  return (t) => someOf(t, groups, ({ value, places }) => `"${oneLine(value)}" (${places.length})`)
+  return (t) =>
+    someOf(
+      t,
+      groups,
+      ({ value, places }) => `${value === '' ? t.list.empty : `"${oneLine(value)}"`} (${places.length})`,
+    )
 }

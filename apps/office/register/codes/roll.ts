@@ -93,13 +93,15 @@ export function asAccepted(roll: RollFile, { roll: accepted }: ElectionRecord): 
   return equalBytes(other.hash, accepted.hash) ? { ...roll, ...other } : roll
 }
 
-/** Warns if the voters' weights could reveal how someone voted, and returns the `WeightReport`. */
+/** Warns if the voters' weights could reveal how someone voted. `paper` names their ballot paper. */
 export function warnOfWeights(
   voters: readonly { readonly weight: bigint }[] | ScaledRoll,
   reporter: Pick<Reporter, 'warn'>,
+  paper?: string,
 ): WeightReport {
   const report = weightReport('weights' in voters ? voters.weights : voters.map(({ weight }) => weight))
   const warning = weightWarning(report, 'weights' in voters ? voters.weightScale : scaleOf(voters))
-  if (warning !== undefined) warn(reporter, warning)
+  if (warning !== undefined)
+    warn(reporter, paper === undefined ? warning : (t) => t.papers.about({ name: paper, text: warning(t) }))
   return report
 }

@@ -18,7 +18,7 @@ describe('the warning about weights', () => {
   })
 
   it('says what a unanimous result shows where there are few voters', () => {
-    assert.match(warningFor(1n, 1n, 1n) ?? '', /^with 3 voters, the result may well be unanimous/)
+    assert.match(warningFor(1n, 1n, 1n) ?? '', /^With 3 voters, the result may well be unanimous/)
   })
 
   it('is not given without need', () => {

@@ -28,6 +28,11 @@ export function audienceOf({ audiences }: PaperSeries, paper: number): Audience 
   return audiences?.[paper] ?? undefined
 }
 
+/** Returns a paper's name for a warning about its voters; undefined if all voters get it. */
+export function limitedPaperName(series: PaperSeries, paper: number): string | undefined {
+  return audienceOf(series, paper) && oneLine(series.papers[paper]!)
+}
+
 /** Returns the headings of the columns that decide who gets which paper. */
 export function audienceColumns(series: PaperSeries | undefined): readonly string[] {
   return series?.audiences?.flatMap((audience) => audience?.column ?? []) ?? []

@@ -22,7 +22,7 @@ import {
 import { pointsFor } from '../../codes/issue.ts'
 import { warnOfWeights } from '../../codes/roll.ts'
 import { isRollOf } from '../../codes/roll-forms.ts'
-import { requireAllotment } from './allot.ts'
+import { limitedPaperName, requireAllotment } from './allot.ts'
 import { packRegisters, REGISTERS_FILE, type RollFiles } from './registers.ts'
 
 export interface PapersCodes extends IssuedFiles {
@@ -62,7 +62,7 @@ export async function generatePapers(
       omitsCodes: options.storesCodesOnce === true,
     })
     files.set(election, { roll, register })
-    warnOfWeights(voters, reporter)
+    warnOfWeights(voters, reporter, limitedPaperName(series, i))
   }
   const registers = join(out, REGISTERS_FILE)
   await packRegisters(registers, files)

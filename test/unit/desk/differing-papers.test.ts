@@ -1,0 +1,70 @@
+/** Several ballot papers with sealed ballots, and with paper ballots for which nobody is struck off. */
+import { strict as assert } from 'node:assert'
+import { dirname } from 'node:path'
+import { openPapers, voteOn, WARD_LIST, withPapers } from '../../support/desk/ballot-papers.ts'
+import { PASSPHRASE, type Reply } from '../../support/desk/desk.ts'
+import { formFields } from '../../support/desk/desk-drafts.ts'
+import { visibleHtml } from '../../support/desk/page-rules.ts'
+import { plainCodes } from '../../support/desk/plain-codes.ts'
+import { bringList } from '../../support/desk/registrar.ts'
+import { problemCodes } from '../../support/desk/signing.ts'
+import { agreeOn, decryptBy } from '../../support/ledger/endings.ts'
+import { closeElection, extend, QUESTIONS } from '../../support/ledger/ledger-builders.ts'
+
+const questions = [{ ...QUESTIONS[0], seats: 1 }]
+const FILE = {
+  papers: [
+    { name: 'Head', questions },
+    { name: 'Class', for: { Ward: [2, '1, 2'] }, questions },
+    { name: 'Start', questions },
+  ],
+  registrars: ['registrar 1'],
+  paper: true,
+  reconcile: true,
+  leastBallots: 3,
+}
+const TOTALS = { ballots: 2, counts: [[2n, 0n]], details: { weight: 2n, invalid: [0n], numbers: [[]] } }
+
+const shown = ({ text }: Reply): string =>
+  visibleHtml(text)
+    .replace(/<\/?bdi>/g, '')
+    .replace(/(<[^>]+>|\s)+/g, ' ')
+    .replaceAll('&quot;', '"')
+
+describe('ballot papers whose figures all differ', () => {
+  it('have their own figures, but share each warning and link', () =>
+    withPapers(async (scene) => {
+      const { id: election, chain, folder, records, restart } = scene
+      await bringList(scene.browser, election, WARD_LIST)
+      const made = await scene.browser.send('codes', { election, passphrase: PASSPHRASE })
+      assert.match(shown(made), /"Class": With 3 voters/)
+      openPapers(scene)
+      const codes = dirname(plainCodes(folder, election, 'credentials.csv'))
+      for (const paper of [1, 2]) await voteOn(scene, codes, 1, paper)
+      const uuids = records().map(({ draft }) => draft.uuid)
+      closeElection(chain, uuids[0]!)
+      for (const uuid of uuids) agreeOn(chain, uuid, { kind: 'totals', totals: TOTALS }, ['registrar 1'])
+
+      let clerk = await restart()
+      const tasks = shown(await clerk.open(`election?election=${election}`))
+      assert.match(tasks, /stay sealed[^.]*: 1 \(Class\), 1 \(Start\)\./)
+      assert.doesNotMatch(tasks, /Print the letters/)
+      const release = await clerk.open(`release?election=${election}`)
+      assert.match(
+        shown(release),
+        /\(0 of 5\), plus unmatched paper ballots: 2.*"Head", "Class", "Start": the/,
+      )
+      assert.equal(release.text.match(/href="totals/g)?.length, 1)
+      await clerk.sign(await clerk.post('release', formFields(release.text)))
+      do extend(chain, [])
+      while (records().some(({ phase }) => phase === 'sorting'))
+      for (const uuid of uuids) decryptBy(chain, uuid, ['trustee 1'])
+
+      clerk = await restart()
+      const asking = await clerk.open(`declare?election=${election}`)
+      assert.equal(shown(asking).match(/without a struck-off voter/g)?.length, 3)
+      assert.match(shown(asking), /to vote again Head Class Start/)
+      const preview = await clerk.post('declare', { ...formFields(asking.text), acceptance: 'A lost list' })
+      assert.deepEqual(problemCodes(preview), ['declares-difference'])
+    }, FILE))
+})

@@ -86,7 +86,7 @@ describe('every page of the desk', () => {
     withSpares(async ({ uuid, browser, chain, record, silence, restart }) => {
       extend(chain, [], record().draft.opensAt)
       const { text } = await browser.send('language', { language: 'de', place: `election?election=${uuid}` })
-      assert.match(text, /nicht rechtzeitig unterschrieben.*<details>.*not ready/s)
+      assert.match(text, /nicht rechtzeitig unterschrieben.*<details>.*nicht bereit/s)
       const weights = await previewList(browser, {
         election: uuid,
         pasted: 'Name,Weight\nA,2\nB,1\nC,1\nD,1',

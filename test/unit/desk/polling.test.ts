@@ -297,6 +297,7 @@ describe('the desk while people vote', () => {
       await choose(browser, 'paper', 'cy', '14')
       closeElection(chain, election)
       browser = await scene.restart()
+      assert.match((await browser.open(`election?election=${election}`)).text, /Check that nobody was/)
       const late = await browser.open(`paper?election=${election}`)
       assert.match(late.text, /2 voters were ticked off, but not struck off in time/)
       const twice = await browser.send('paper', { election, does: 'twice' })

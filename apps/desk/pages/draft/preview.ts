@@ -177,5 +177,5 @@ function answersHtml(
 export function warningsHtml(texts: Texts, warnings: readonly DraftWarning[]): Html | undefined {
   if (warnings.length === 0) return undefined
   const t = texts.draft
-  return details(`${t.warningsHeading} (${warnings.length})`, list(warnings.map((one) => t.warnings[one])))
+  return details(t.warningsHeading, list(warnings.map((one) => t.warnings[one])), true)
 }

@@ -1,6 +1,6 @@
 /** Draws the tasks that need action now: what must happen, who must act, by when, and one button. */
 import { changeText, courseLines, withdrawalLines } from '../../../../client/changes/index.ts'
-import { applies, closingOf, isVoid, openingOf } from '../../../../core/ledger/index.ts'
+import { applies, closingOf, hasCountBegun, isVoid, openingOf } from '../../../../core/ledger/index.ts'
 import type { Texts } from '../../../locales/compiled/desk.ts'
 import { type Html, html, type Part, userText } from '../../../office/html.ts'
 import { lineHtml } from '../../../office/output/report/custody.ts'
@@ -80,9 +80,11 @@ export async function dueHtml(
 export function taskName(
   texts: Texts,
   { reissued }: DeskVote,
-  { id, election }: VoteTask<DeskElection>,
+  { id, state, election }: VoteTask<DeskElection>,
 ): Part {
-  const name = texts.elections.tasks[id]
+  // Nobody can be struck off once the count has begun.
+  const isLate = id === 'paper' && state === 'todo' && hasCountBegun(election.situation.slowest!.record)
+  const name = isLate ? texts.paper.lateTask : texts.elections.tasks[id]
   return reissued.includes(election) ? html`${name}: ${userText(election.name)}` : name
 }
 

@@ -162,12 +162,13 @@ async function screenOf(
   const view = offered.find((one) => one === wanted) ?? (step && VIEW_OF_STEP[step]) ?? 'tick'
   // Each registrar may have signed for voters that the other lacks, so files must pass both ways.
   const swaps = status.sent > 0 && (step === 'awaits-me' || step === 'awaits-others')
-  const links = offered
-    .filter((one) => one !== view)
-    .map((one) => {
-      const [to, text] = [linkTo('paper', { election: uuid, view: one }), `${titles[one]}`]
-      return swaps && one !== 'tick' ? linkButton(to, text, 'secondary') : link(to, text)
-    })
+  const buttons: Html[] = []
+  const links: Html[] = []
+  for (const other of offered.filter((one) => one !== view)) {
+    const [to, text] = [linkTo('paper', { election: uuid, view: other }), `${titles[other]}`]
+    if (swaps && other !== 'tick') buttons.push(linkButton(to, text, 'secondary'))
+    else links.push(link(to, text))
+  }
   if (canRetract(election) && status.sent > 0 && step !== undefined && step !== 'lapsed')
     links.push(link(linkTo('retract-strike', { election: uuid }), texts.unstrike.title))
   if (recordsOf(election).some(takesUnstrikes))
@@ -186,6 +187,7 @@ async function screenOf(
       view === 'tick' && (await tickHtml(request, election, file, status, outcome)),
       view === 'take-over' && (await takeOverHtml(request, uuid, errors)),
       view === 'handover' && (await saveHtml(request, election, errors)),
+      buttons.length > 0 && actions(buttons),
       links.length > 0 && list(links),
       step && VIEW_OF_STEP[step] && details(t.mistaken, electionForm('paper', uuid, dismissal)),
     ],

@@ -124,7 +124,7 @@ export const STEPS: readonly Step[] = [
     act: (browser, { own }) => bringList(browser, own),
     page: ({ own }) => `voters?election=${own}`,
     check: async (scene, { text }) => {
-      assert.match(text, /3 voters are on the list|Next: Give each voter a voting code/)
+      assert.match(text, /3 voters are on the list|Give each voter a voting code/)
       const { voters, offered } = await json(scene, scene.own, 'journal.json')
       assert.deepEqual([(voters as { voters: number }).voters, offered], [3, undefined])
     },

@@ -50,7 +50,7 @@ describe('the records of a series', () => {
       )
       assert.equal(text.match(/If only one person votes/g)?.length, 1)
       await run('records', uuids[1]!, '--html', path('one.html'), '--language', 'de')
-      assert.match(await textOf(path('one.html')), /abgesagt.*Unterschrieben von.*Antrag auf eine Änderung/s)
+      assert.match(await textOf(path('one.html')), /abgesagt.*Unterschrieben von.*Antrag unterschrieben/s)
     })
   })
 

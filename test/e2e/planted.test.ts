@@ -14,16 +14,17 @@ import { WITH_LOADER } from '../support/source/loader.ts'
 import { ROOT } from '../support/source/source-files.ts'
 
 describe('a planted bug', () => {
-  it('is convicted by the checker that is there for it', () =>
+  it('is convicted by a checker that is there for it', () =>
     inTemporaryDirectory(async (directory) => {
-      const [name, checker] = ['another-block-committed', 'agreement']
+      // Either checker can see the wrong block first.
+      const [name, checker] = ['another-block-committed', '(agreement|validity)']
       const lines: string[] = []
       const report = await runPlanted({ only: name, jobs: 1, directory }, (line) => lines.push(line))
       assert.deepEqual(report.missed, [])
       assert.equal(report.ok, true)
       assert.deepEqual(
-        report.planted.map((result) => [result.name, result.convicted, result.checker]),
-        [[name, true, checker]],
+        report.planted.map((result) => [result.name, result.convicted]),
+        [[name, true]],
       )
       assert.match(lines.join('\n'), new RegExp(`^${name}: convicted by ${checker} with seed \\d+ in`))
       assert.deepEqual(await readdir(directory), [])

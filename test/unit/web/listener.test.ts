@@ -31,6 +31,8 @@ for (const [name, certificate, open] of PORTS)
     /** Sends a text, and resolves to the first line of the answer when the server has closed the connection. */
     const answerTo = async (text: string): Promise<string> => {
       const socket = open(listener.port)
+      // Node.js drops its own refusal if it is still writing the end of the handshake.
+      if (certificate !== undefined) await once(socket, 'session').then(() => new Promise(setImmediate))
       socket.write(text)
       const parts: Buffer[] = []
       for await (const part of socket) parts.push(part)

@@ -12,6 +12,7 @@ import {
   type ElectionDraft,
   genesisFile,
   hasEnded,
+  loadStateFrom,
   type Transaction,
 } from '../../../core/ledger/index.ts'
 import { createLibp2pTransport } from '../../../network/index.ts'
@@ -100,7 +101,9 @@ async function copyOf(on: NodeChain, known: readonly Block[]): Promise<TestChain
   const blocks = [...known]
   while (blocks.length < on.chain.height())
     blocks.push(unwrap(decodeBlock((await on.store.block(blocks.length + 1))!.block)))
-  return { ...aChain(on.genesis), state: on.chain.state(), blocks }
+  // The node's own state lacks the lists of ended elections.
+  const state = unwrap(await loadStateFrom(on.genesis, on.networkId, on.store.stateEntries()))
+  return { ...aChain(on.genesis), state, blocks }
 }
 
 export async function keysIn(home: string): Promise<TrusteeKeys> {

@@ -56,7 +56,7 @@ export class World {
   readonly violations: Violation[] = []
   /** Warnings in the logs: how often each. */
   readonly warnings: Map<string, number> = new Map()
-  /** Daemons whose clock is wrong: nobody learns from them when something was final. */
+  /** Daemons whose clock is wrong: they may log that, and do not show when a block was final. */
   readonly wrongClocks: Set<number> = new Set()
   /** Daemons whose disk is full: they may log errors. */
   readonly fullDisks: Set<number> = new Set()
@@ -169,6 +169,7 @@ export class World {
     }
     if (level === 'warn') this.warnings.set(msg, (this.warnings.get(msg) ?? 0) + 1)
     if (level !== 'error') return
+    if (msg.startsWith('the clock of this machine has jumped') && this.wrongClocks.has(place)) return
     const said = `daemon ${place + 1} logs: ${msg} ${JSON.stringify(fields)}`
     if (msg === 'a validator contradicted itself') this.convict('evidence', said)
     else if (!this.fullDisks.has(place)) this.convict('daemons', said)

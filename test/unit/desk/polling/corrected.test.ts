@@ -564,11 +564,15 @@ describe('a corrected copy', () => {
       await makeCodes(scene, copy, LIST)
       await answer(scene, copy, copy, 'carry')
       assert.match(await see(scene, 'paper', copy), /Zed/)
-      await (await scene.restart()).send('paper', { election: copy, does: 'drop', unclear: 'Zed' })
-      assert.match(await see(scene, 'election', copy), /counted twice.*Give spare letter 1 to .*Ada/s)
+      // A task names its voter only while the register is unlocked.
+      assert.match(await see(scene, 'election', copy), /href="spares[^>]*>Hand out a spare letter/)
+      const browser = await scene.restart()
+      await browser.send('paper', { election: copy, does: 'drop', unclear: 'Zed' })
+      const tasks = async (): Promise<string> => (await browser.open(`election?election=${copy}`)).text
+      assert.match(await tasks(), /counted twice.*Give spare letter 1 to .*Ada/s)
       const { journal } = new ElectionFolder({ path: folder } as never, copy)
       await journal.change((before) => ({ ...before, needsLetters: true }))
-      assert.doesNotMatch(await see(scene, 'election', copy), /Give spare letter/)
+      assert.doesNotMatch(await tasks(), /Give spare letter/)
     }))
 
   it('does not bring back a voter who is removed after a replacement', () =>

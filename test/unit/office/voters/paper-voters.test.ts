@@ -16,7 +16,6 @@ import {
 } from '../../../../core/election/index.ts'
 import { inTemporaryDirectory } from '../../../support/basics/temporary-directory.ts'
 import { atADesk } from '../../../support/desk/desk.ts'
-import { plainCodes } from '../../../support/desk/plain-codes.ts'
 import { seenIn } from '../../../support/desk/registrar.ts'
 import { anOpenElection, aRoll, keyOf, secretOf } from '../../../support/ledger/ledger-builders.ts'
 
@@ -179,7 +178,7 @@ describe('lists of a polling station', () => {
       const registrars = [keyOf('registrar 1'), keyOf('registrar 2')]
       const draft = { registrars, closesAt: Date.now() + 3_600_000 }
       const election = anOpenElection(chain, { voters: 4, draft })
-      const place = plainCodes(folder, election)
+      const place = join(folder, 'elections', election, 'credentials')
       const roll = aRoll(4).toSorted((a, b) => compareCredentials(a.credential, b.credential))
       await mkdir(place, { recursive: true })
       await writeFile(join(place, 'roll.json'), publicCredentialsJson(roll, false))

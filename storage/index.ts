@@ -21,7 +21,7 @@ export {
   saveLastSigned,
 } from './last-signed.ts'
 export { copyLevelDatabase } from './level-copy.ts'
-export { mendLevelDatabase, openLevelDatabase } from './level-database.ts'
+export { checkLevelTables, mendLevelDatabase, openLevelDatabase, requireUnlocked } from './level-database.ts'
 export {
   MAX_BATCH_OPERATIONS,
   MAX_JOURNAL_BYTES,

@@ -8,11 +8,13 @@
  *
  * The library loads on first use, because it has native code, which the desk's download leaves out.
  */
-import { readdir } from 'node:fs/promises'
+import { mkdir, readdir, rename } from 'node:fs/promises'
+import { join } from 'node:path'
 import type { ClassicLevel } from 'classic-level'
 import { reasonOf } from '../core/base/index.ts'
 import { checkBatch, checkKey, checkRange } from './checks.ts'
 import { StorageError, type StorageErrorCode } from './errors.ts'
+import { damagedTables } from './level-tables.ts'
 import { MAX_OPEN_FILES, SCAN_BYTES, SCAN_ENTRIES } from './limits.ts'
 import type { Database, Operation, Range, Upkeep } from './types.ts'
 
@@ -30,11 +32,35 @@ export async function openLevelDatabase(path: string): Promise<Database & Upkeep
 }
 
 /**
+ * Rejects with `damaged` if a table could make LevelDB end the process (`level-tables.ts`), and with `locked` if
+ * the database is open. It reads all tables except the `sound` ones, which would take too long at a node's start.
+ */
+export async function checkLevelTables(path: string, sound?: ReadonlySet<string>): Promise<void> {
+  await requireUnlocked(path)
+  const [name] = await damagedTables(path, sound)
+  if (name !== undefined) throw new StorageError('damaged', `${path}: the table ${name} is malformed`)
+}
+
+/** Rejects with `locked` if an existing database is open. LevelDB takes its lock, but reads nothing. */
+export async function requireUnlocked(path: string): Promise<void> {
+  const { ClassicLevel } = await import('classic-level')
+  // One of these two options always makes the attempt fail.
+  await new ClassicLevel(path, { createIfMissing: false, errorIfExists: true }).open().catch((cause) => {
+    const error = storageError(cause, path)
+    if (error.code === 'locked') throw error
+  })
+}
+
+/**
  * Rebuilds a database from the files that LevelDB can read. Unreadable files move to the directory `lost`.
  * Check the content afterwards: the latest writes may be lost.
  */
 export async function mendLevelDatabase(path: string): Promise<void> {
   const { ClassicLevel } = await import('classic-level')
+  for (const name of await damagedTables(path)) {
+    await mkdir(join(path, 'lost'), { recursive: true }).catch(failAt(path))
+    await rename(join(path, name), join(path, 'lost', name)).catch(failAt(path))
+  }
   await ClassicLevel.repair(path).catch(failAt(path))
 }
 

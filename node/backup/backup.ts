@@ -10,7 +10,7 @@
  * exist nowhere else.
  */
 import { readdir, rm } from 'node:fs/promises'
-import { dirname, join, resolve } from 'node:path'
+import { basename, dirname, join, resolve } from 'node:path'
 import { shell, toHex } from '../../core/base/index.ts'
 import { copyLevelDatabase, StorageError, systemFiles } from '../../storage/index.ts'
 import { startCacheFile } from '../chain/start-cache-file.ts'
@@ -34,6 +34,7 @@ import {
   loadManifest,
   requireRoom,
   settleFiles,
+  settleKnownTables,
 } from './manifest.ts'
 import { rotate } from './rotation.ts'
 
@@ -127,8 +128,12 @@ async function copyHome(options: BackupOptions): Promise<Omit<Backup, 'deleted'>
         if (await exists(join(home.directory, path))) throw error
       })
     await copyChain(draft, options)
+    const { verified, good } = (await loadNote(home.directory, 'backup')) ?? {}
+    const older = good && (await loadManifest(good.place).catch(() => undefined))
+    const tables = older ? await settleKnownTables(draft, older) : []
     const since = {
-      verified: (await loadNote(home.directory, 'backup'))?.verified,
+      verified,
+      soundTables: new Set(tables.map(({ path }) => basename(path))),
       cache: await startCacheFile(dataPaths(home.directory).startCache, systemFiles).load(),
     }
     const checked = await checkHome(draft, {
@@ -161,7 +166,7 @@ async function copyHome(options: BackupOptions): Promise<Omit<Backup, 'deleted'>
       blockId: head === undefined ? network : toHex(head.id),
       madeAt: new Date(options.now).toISOString(),
       release: options.release,
-      files: await settleFiles(draft),
+      files: await settleFiles(draft, undefined, tables),
     }
     await systemFiles.replace(join(draft, BACKUP_MANIFEST), encodeManifest(manifest))
     const { history } = checked.chain

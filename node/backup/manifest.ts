@@ -21,7 +21,7 @@ import {
 } from '../../core/base/index.ts'
 import { NodeError } from '../error.ts'
 import { syncDirectory } from '../file-system.ts'
-import { BACKUP_MANIFEST } from '../home/home.ts'
+import { BACKUP_MANIFEST, exists } from '../home/home.ts'
 import { MAX_NAME_LENGTH } from '../home/limits.ts'
 import { asCaller } from '../home/owner.ts'
 import { BACKUP_SLACK_BYTES, MAX_BACKUP_FILES, MAX_BACKUP_MANIFEST_BYTES } from './limits.ts'
@@ -146,18 +146,40 @@ export async function copyInto(to: string, from: string, path: string): Promise<
   await utimes(copy, atime, mtime).catch(() => undefined)
 }
 
-/** Syncs a directory and everything in it to the disk, and returns the length and SHA-256 of each file. */
+/**
+ * Syncs the database's tables that an older backup also has, and returns those that are unchanged. LevelDB never
+ * rewrites a table.
+ */
+export async function settleKnownTables(
+  directory: string,
+  older: BackupManifest,
+): Promise<readonly BackupFile[]> {
+  const unchanged: BackupFile[] = []
+  for (const file of older.files) {
+    const path = join(directory, file.path)
+    if (!/^data\/chain\/\d+\.ldb$/.test(file.path) || !(await exists(path))) continue
+    if ((await settled(path, undefined)).sha256 === file.sha256) unchanged.push(file)
+  }
+  return unchanged
+}
+
+/**
+ * Syncs a directory and everything in it to the disk, and returns the length and SHA-256 of each file. It does
+ * not read the files again that are `known` to be settled.
+ */
 export async function settleFiles(
   directory: string,
   onRead?: (bytes: number) => void,
+  known: readonly BackupFile[] = [],
 ): Promise<readonly BackupFile[]> {
+  const byPath = new Map(known.map((file) => [file.path, file]))
   const files: BackupFile[] = []
   const visit = async (below: string): Promise<void> => {
     const entries = await readdir(join(directory, below), { withFileTypes: true })
     for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
       const path = below === '' ? entry.name : `${below}/${entry.name}`
       if (entry.isDirectory()) await visit(path)
-      else files.push({ path, ...(await settled(join(directory, path), onRead)) })
+      else files.push(byPath.get(path) ?? { path, ...(await settled(join(directory, path), onRead)) })
     }
     await syncDirectory(join(directory, below))
   }

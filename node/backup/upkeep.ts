@@ -9,6 +9,7 @@ import { reasonOf } from '../../core/base/index.ts'
 import { decodeHeaderOf, elections, loadLiveState } from '../../core/ledger/index.ts'
 import {
   type ChainStore,
+  checkLevelTables,
   type Database,
   type DataKind,
   openLevelDatabase,
@@ -79,6 +80,7 @@ async function withDatabase<T>(
   try {
     if (!(await exists(path)))
       throw new NodeError('home-missing', `${path}: there is no database yet: start the node first`)
+    await checkLevelTables(path)
     const database = await openLevelDatabase(path)
     try {
       return await use(database)

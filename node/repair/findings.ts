@@ -4,6 +4,7 @@ import type { Trust } from '../../client/index.ts'
 import type { StartCacheItem, State } from '../../core/ledger/index.ts'
 import {
   type ChainStore,
+  checkLevelTables,
   type Database,
   MAX_JOURNAL_BYTES,
   MAX_JOURNAL_RECORD_BYTES,
@@ -63,6 +64,8 @@ export interface CheckedDatabase extends CheckedChain {
   readonly store?: ChainStore
   /** Whether the database names another network than the genesis file. Either of them may be damaged. */
   readonly isForeign?: boolean
+  /** Whether the database exists but is not open, so that a daemon can start in the meantime. */
+  readonly isUnlocked?: boolean
   close(): Promise<void>
 }
 
@@ -70,19 +73,24 @@ export const NO_DATABASE: CheckedDatabase = { height: 0, faults: [], count: 0, c
 
 /**
  * Checks a database. One that cannot be opened counts as damaged. With `since`, the check skips a verified
- * history that is unchanged, and decodes no record that the start cache has.
+ * history and tables that are unchanged, and decodes no record that the start cache has.
  */
 export async function checkDatabase(
   path: string,
   trust: Trust,
   onHeight?: OnHeight,
-  since?: { readonly verified: VerifiedHistory | undefined; readonly cache?: readonly StartCacheItem[] },
+  since?: {
+    readonly verified: VerifiedHistory | undefined
+    readonly cache?: readonly StartCacheItem[]
+    readonly soundTables?: ReadonlySet<string>
+  },
 ): Promise<CheckedDatabase> {
   // Return early if there is no database, because opening one would create it.
   if (await isEmptyDirectory(path)) return NO_DATABASE
   let database: Database | undefined
   const close = async (): Promise<void> => database?.close()
   try {
+    await checkLevelTables(path, since?.soundTables)
     const opened = await openLevelDatabase(path)
     database = opened
     const store = await openStoredChain(database, trust.networkId)
@@ -91,7 +99,8 @@ export async function checkDatabase(
   } catch (error) {
     const isForeign = error instanceof StorageError && error.code === 'wrong-network'
     const what = isForeign ? 'it names another network than the genesis file' : damageOf(error)
-    if (what !== undefined) return { height: 0, faults: [what], count: 1, isForeign, close }
+    if (what !== undefined)
+      return { height: 0, faults: [what], count: 1, isForeign, isUnlocked: database === undefined, close }
     await close().catch(() => undefined)
     throw error
   }

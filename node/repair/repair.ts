@@ -13,6 +13,7 @@ import {
   mendLevelDatabase,
   moveAside,
   openLevelDatabase,
+  requireUnlocked,
   StorageError,
   saveJournal,
   saveLastSigned,
@@ -123,6 +124,7 @@ interface Work extends RepairOptions {
 async function carryOut(plan: Plan, work: Work): ReturnType<Repair['carryOut']> {
   assert(plan.ok, 'only a plan that can be carried out is')
   const { home, now, story } = work
+  if (work.checked.chain.isUnlocked) await requireUnlocked(dataPaths(home).database)
   const trial = plan.steps.find((step) => step.act === 'try-on-copy')
   if (trial !== undefined && (await heightOfCopy(work)) < trial.height)
     return { refusal: adviceFor({ ok: false, obstacle: 'only-copy' }, story) }

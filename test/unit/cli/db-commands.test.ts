@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { existsSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { subjectOf } from '../../../core/ledger/index.ts'
 import { dataPaths } from '../../../node/home/home.ts'
@@ -101,6 +101,23 @@ describe('psephos db', () => {
         assert.match(repair.stdout, /chain\.set-aside/)
         assert.ok(!existsSync(path))
       }))
+
+  it('and a second backup report a table whose damage would make LevelDB end the process', () =>
+    withHome(async (home) => {
+      const backUp = (name: string) => runCommand(['backup', '--home', home, '--out', join(home, '..', name)])
+      assert.equal((await backUp('first')).exitCode, 0)
+      assert.equal((await backUp('second')).exitCode, 0)
+      assert.equal((await runCommand(['restore', `${home}/../second`, '--home', `${home}-new`])).exitCode, 0)
+      const { database } = dataPaths(home)
+      const table = join(database, readdirSync(database).find((name) => name.endsWith('.ldb'))!)
+      const bytes = readFileSync(table)
+      // The first key is the schema's bucket with a tag of eight bytes. Its length becomes 1.
+      bytes[bytes.indexOf(Uint8Array.of(0, 9, 4, BUCKET.schemaVersion)) + 1]! ^= 8
+      writeFileSync(table, bytes)
+      for (const { stderr } of [await backUp('third'), await runCommand(['db', 'check', '--home', home])])
+        assert.match(stderr, /^error: storage-damaged: .*\.ldb is malformed.*psephos repair --home \S+$/m)
+      assert.match((await runCommand(['repair', '--home', home, '--yes'])).stdout, /chain\.set-aside/)
+    }))
 
   it('tells all that is damaged, each fault once', () =>
     withHome(async (home, { uuid, height }) => {

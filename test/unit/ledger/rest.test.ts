@@ -1,5 +1,5 @@
 import { strict as assert } from 'node:assert'
-import { electionCeremony, identified, memberUuid, restsUntil, seriesId } from '../../../core/ledger/index.ts'
+import { electionCeremony, heartbeatAfter, identified, memberUuid, restsUntil, seriesId } from '../../../core/ledger/index.ts'
 import { BlockTimes } from '../../../node/agreement/block-times.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 import { atSecond, aVote, frozenWith } from '../../support/ledger/changes.ts'
@@ -120,7 +120,7 @@ describe('a rest', () => {
 })
 
 describe('a meeting', () => {
-  it('keeps the network from resting, unlike another election that waits for its opening', () => {
+  it('keeps the network at a slow heartbeat, while another election that waits for its opening lets it rest', () => {
     const rests = [true, false].map((isMeeting) => {
       const chain = aChain()
       const series = { kind: 'meeting', name: 'Town', nonce: aDraft().uuid, motions: 1 } as const
@@ -129,6 +129,7 @@ describe('a meeting', () => {
       const draft = isMeeting ? aDraftWith({ series, provisions }, { uuid }) : aDraftWith({ provisions })
       frozenWith(chain, { ...draft, closesAt: atSecond(3000) })
       for (let second = 15; second < 120; second += 15) extend(chain, [], atSecond(second))
+      assert.equal(heartbeatAfter(chain.state), 6000)
       return restsUntil(chain.state) !== undefined
     })
     assert.deepEqual(rests, [false, true])

@@ -167,8 +167,10 @@ async function follow(
       assert.equal(loss.upTo ?? original.blocks.length, original.blocks.length, 'the last lost block')
       verdict = 'loss announced'
     } else if (done && verdict === 'harmless') verdict = 'repaired'
+    // A check cannot say in which of the database's files a damaged entry lies.
+    const names = file.startsWith('data/chain/') ? [file, 'the database'] : [file]
     assert.ok(
-      ok || loss !== undefined || error?.detail.includes(file),
+      ok || loss !== undefined || names.some((name) => error?.detail.includes(name)),
       'the refusal names the file or the loss',
     )
     assert.ok(next.length > 0 && !/--give-up-after|--alone|--fetch/.test(next.join()), 'the advice is safe')

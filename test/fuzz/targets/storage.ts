@@ -1,4 +1,6 @@
 /** Decoders of what lies on a disk that may be damaged: journal, last-signed record, database. */
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
 import type { Input } from '../../../consensus/index.ts'
 import { decodeMessage } from '../../../consensus/index.ts'
@@ -12,9 +14,12 @@ import {
   memoryFiles,
   openChainStore,
   openGuards,
+  openLevelDatabase,
 } from '../../../storage/index.ts'
 import { decodeJournal, encodeFrame, encodeHeader } from '../../../storage/journal-format.ts'
+import { isDamagedTable } from '../../../storage/level-tables.ts'
 import { memoryDatabase } from '../../../storage/memory-database.ts'
+import { inTemporaryDirectory } from '../../support/basics/temporary-directory.ts'
 import { authentic } from '../../support/consensus/builders.ts'
 import { hexBytes, packedEntries, unpackedEntries, vectors } from '../recordings.ts'
 import { declaredLater, ofBytes } from '../target.ts'
@@ -146,7 +151,26 @@ export async function databaseDecoders(): Promise<readonly Target[]> {
       uint64,
     ),
     await chainStore(),
+    ofBytes(
+      {
+        name: 'table of LevelDB',
+        covers: 'storage/level-tables.ts isDamagedTable',
+        form: 'bytes',
+        samples: [await aTable()],
+      },
+      (bytes) => (isDamagedTable(Buffer.from(bytes)) ? undefined : true),
+    ),
   ]
+}
+
+function aTable(): Promise<Uint8Array> {
+  return inTemporaryDirectory(async (directory) => {
+    const database = await openLevelDatabase(directory)
+    await database.write([1, 2, 3].map((i) => ({ type: 'put', key: uint32(i), value: new Uint8Array(99) })))
+    await database.compact()
+    await database.close()
+    return readFileSync(join(directory, readdirSync(directory).find((name) => name.endsWith('.ldb'))!))
+  })
 }
 
 /** A database whose entries are the input: opened, and read through. */

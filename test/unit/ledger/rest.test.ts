@@ -1,5 +1,12 @@
 import { strict as assert } from 'node:assert'
-import { electionCeremony, heartbeatAfter, identified, memberUuid, restsUntil, seriesId } from '../../../core/ledger/index.ts'
+import {
+  electionCeremony,
+  heartbeatAfter,
+  identified,
+  memberUuid,
+  restsUntil,
+  seriesId,
+} from '../../../core/ledger/index.ts'
 import { BlockTimes } from '../../../node/agreement/block-times.ts'
 import { createManualClock } from '../../support/basics/manual-clock.ts'
 import { atSecond, aVote, frozenWith } from '../../support/ledger/changes.ts'

@@ -1,5 +1,6 @@
 // An election from a members' database: drafts it, makes the codes and the roll, releases the count, and
 // declares the result. It opens in two minutes and closes in ten. Further registrars sign separately.
+// If you stop the program and start it again, it goes on with the same election.
 //
 //   node members-election.mjs town/genesis.json town/administrator.key town/registrar-1.key
 import { readFile, writeFile } from 'node:fs/promises'
@@ -24,6 +25,7 @@ const registrar = await Registrar.open({ genesisFile, keyFile: registrarKey })
 const client = await Voter.open({ genesis: await readFile(genesisFile), onWarning: console.warn })
 try {
   const draft = await administrator.planDraft({
+    uuid: 'BoathouseVote1',
     name: 'The boathouse',
     timeZone: 'UTC',
     opensAt: '+2m',
@@ -40,13 +42,14 @@ try {
       },
     ],
   })
-  // Store the id before you sign, so that you find the election after a crash.
-  const { id } = draft
-  console.log(`${draft.text}\nelection: ${id}`)
+  console.log(draft.text)
   // A closing at midnight is fine here. Any other problem stops the program.
   await draft.sign({ accept: ['midnight'] })
+  const { id } = draft
+  console.log(`election: ${id}`)
 
   const { files, codes } = await registrar.makeCodes(id, { voters, out: `codes-${id}` })
+  console.log(`codes: ${codes.length}`)
   const roll = await registrar.planRoll(id, files, voters)
   // With three voters, the result may show how each has voted. Do not accept that for real members.
   const { isAccepted } = await roll.sign({ accept: ['weights'] })

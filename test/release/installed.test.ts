@@ -55,6 +55,10 @@ describe('the installed package', () => {
     void once(child, 'close').then(() => (hasEnded = true))
     return {
       interrupt: () => child.kill('SIGINT'),
+      kill: async () => {
+        child.kill('SIGKILL')
+        await until(`${args[0]} is killed`, async () => hasEnded || undefined)
+      },
       says: (text: RegExp) =>
         until(
           `${args[0]} says ${text}`,
@@ -82,7 +86,7 @@ describe('the installed package', () => {
   it('has types with which the examples compile under --strict', () =>
     compile(project, '--checkJs', '--noEmit', ...EXAMPLES))
 
-  it('runs the examples through a whole election, and through a restart of all nodes', () =>
+  it('runs the examples through a whole election, a kill after each step and a restart of all nodes', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
       const offices = await someOffices(directory, 3)
       const town = await aStartedTown(offices, offices.homes.map(command))
@@ -91,8 +95,17 @@ describe('the installed package', () => {
       const cosign = (...args: readonly string[]) =>
         psephosJson([...args, '--yes', '--genesis', genesis, '--key', registrarKeys[1]])
       try {
-        const club = start('members-election.mjs', ...keys)
-        const [, codes = '', id = ''] = await club.says(/must sign (codes-(\w+))\//)
+        let club = start('members-election.mjs', ...keys)
+        const killAfter = async (step: RegExp): Promise<RegExpExecArray> => {
+          const said = await club.says(step)
+          await club.kill()
+          club = start('members-election.mjs', ...keys)
+          return said
+        }
+        await killAfter(/^election: /m)
+        await killAfter(/^codes: 3/m)
+        const [, codes = '', id = ''] = await killAfter(/must sign (codes-(\w+))\//)
+        await club.says(/must sign/)
         await writeFile(join(directory, 'own.csv'), OWN_LIST)
         const lists = [
           '--voters',
@@ -104,6 +117,7 @@ describe('the installed package', () => {
         const light = start('light-client.mjs', genesis, '1')
         const paper = start('live-result.mjs', genesis, id)
         await skipToOpening(town, id, skipTo)
+        await killAfter(/status: open/)
         await club.says(/status: open/)
         await vote(town, id, 17, [1, 0])
         await Promise.all([paper.says(/1 of 3/), light.says(/^3 /m)])
@@ -115,11 +129,21 @@ describe('the installed package', () => {
         await paper.says(/\(open\): 3 of 3/)
 
         await skipToClosing(town, id, skipTo)
+        await killAfter(/status: closed/)
         await club.says(/status: closed/)
         await cosign('election', 'release', id)
-        await Promise.all([club.says(/status: tallied/), paper.says(/PROVISIONAL/)])
+        await Promise.all([killAfter(/status: tallied/), paper.says(/PROVISIONAL/)])
+        await club.says(/status: tallied/)
         await cosign('election', 'declare', id)
         assert.match(await club.ends(), /status: declared The motion is carried/)
+        assert.match(await start('members-election.mjs', ...keys).ends(), /status: declared/)
+        assert.equal((await town.client.elections()).elections.length, 1)
+        const { acts } = await town.client.records(id)
+        const [{ name } = assert.fail()] = acts.flatMap(({ kind, by }) => (kind === 'roll' && by) || [])
+        assert.deepEqual(
+          acts.filter(({ by }) => by?.name === name).map(({ kind, request }) => request?.kind ?? kind),
+          ['roll', 'rollSignature', 'release', 'declare'],
+        )
         assert.match(await paper.ends(), /FINAL: .*The motion is carried.*\n +Yes: 2\n +No: 1\n$/)
 
         await light.says(new RegExp(`^${(await town.client.election(id)).height} `, 'm'))

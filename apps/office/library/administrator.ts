@@ -1,12 +1,20 @@
 /** Implements `Administrator` of `psephos/office`. */
 import * as z from 'zod'
 import { utf8 } from '../../../core/base/index.ts'
+import { type ElectionRecord, isVoid, statusOf } from '../../../core/ledger/index.ts'
 import { OfficeError, ofFile } from '../error.ts'
 import { machineTimeZone } from '../local-time.ts'
 import type { Session } from '../offices.ts'
 import { planLines, planWarnings } from '../output/text/publication.ts'
-import { type PublicationPlan, planPublication } from '../plans/drafts/plan.ts'
-import { keepTranslations, planContextOf, signPublication } from '../plans/drafts/publish.ts'
+import { electionName } from '../plans/changes/requests.ts'
+import { earlierPlan, publishedRecords, repeatableUuid } from '../plans/drafts/earlier.ts'
+import { type PlanContext, type PublicationPlan, planPublication } from '../plans/drafts/plan.ts'
+import {
+  keepTranslations,
+  planContextOf,
+  requireUnusedUuid,
+  signPublication,
+} from '../plans/drafts/publish.ts'
 import { loadDraftFiles } from '../reading/drafts/appearance/load.ts'
 import { timeZoneOf } from '../reading/drafts/draft-file.ts'
 import { readStructured } from '../reading/tables/structured.ts'
@@ -27,23 +35,40 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
     planDraft: async (draft, drafting = {}) => {
       const { voters, directory } = checked('options', DRAFTING, drafting)
       const [json, list] = [asInFile(draft), voters === undefined ? undefined : listOf(voters)]
-      // A second plan would have other times and another uuid.
-      let planned: Promise<PublicationPlan> | undefined
+      const files = await officer.run(() => loadDraftFiles(json, directory))
+      const contextOf = async (session: Session): Promise<PlanContext> => {
+        const listed = list?.voters.map(({ weight }) => weight)
+        const context = { ...(await planContextOf(session)), files, listed, listedScale: list?.weightScale }
+        return { ...context, uuidFor: (one) => repeatableUuid(one, context) }
+      }
+      const keep = async (plan: PublicationPlan, { reporter }: Session): Promise<void> => {
+        for (const path of await keepTranslations(plan, directory))
+          reporter.warn(`copy ${path} to translations/ on each node and server that serves pages`)
+      }
+      // A second plan would have other times.
+      let planned: PublicationPlan | undefined
       return offer(officer, {
-        plan: (session) => (planned ??= planOf(json, list, directory, session)),
+        plan: async (session) => (planned ??= await planOf(json, list, await contextOf(session), session)),
         show: (plan) => ({
           id: plan.poll?.id ?? plan.papers?.id ?? plan.elections[0]!,
           text: planLines(plan, timeZoneOf(json) ?? machineTimeZone()).join('\n'),
         }),
         sign: async (plan, session) => {
+          await requireUnusedUuid(plan, session)
           const { uuid } = (await signPublication(plan, session))[0]!.record.draft
-          for (const path of await keepTranslations(plan, directory))
-            session.reporter.warn(`copy ${path} to translations/ on each node and server that serves pages`)
+          await keep(plan, session)
           if (!plan.elections.includes(uuid))
             throw new OfficeError(
               'election-exists',
               `an interrupted run has published this draft, which is now complete; use its id ${uuid}`,
             )
+        },
+        earlier: async (plan, session) => {
+          const records = await recordsOf(plan, await contextOf(session), session)
+          if (records === undefined) return undefined
+          for (const record of records.filter(isVoid))
+            session.reporter.warn(`${electionName(record)} was published before, and is ${statusOf(record)}`)
+          return { outcome: await keep(plan, session) }
         },
       })
     },
@@ -58,24 +83,28 @@ function asInFile(draft: object): unknown {
   return ofFile('the draft', readStructured(utf8(text)))
 }
 
+/** Finds a plan's elections on the chain. Under the same id, an earlier run has counted `+2m` from its own start. */
+async function recordsOf(
+  plan: PublicationPlan,
+  context: PlanContext,
+  session: Session,
+): Promise<readonly ElectionRecord[] | undefined> {
+  const [uuid = ''] = plan.elections
+  if (!(await context.findRecord(uuid))) return undefined
+  const records = await publishedRecords(plan, context)
+  const earlier = records ? undefined : await earlierPlan(plan.json, context, session)
+  return earlier?.elections[0] === uuid ? publishedRecords(earlier, context) : records
+}
+
 /** Plans a publication. The warnings that the command prints beside it become problems. */
 async function planOf(
   json: unknown,
   list: VoterList | undefined,
-  directory: string,
+  context: PlanContext,
   session: Session,
 ): Promise<PublicationPlan> {
-  const files = await loadDraftFiles(json, directory)
-  const listed = list?.voters.map(({ weight }) => weight)
-  const plan = ofFile(
-    'the draft',
-    await planPublication(json, {
-      ...(await planContextOf(session)),
-      files,
-      listed,
-      listedScale: list?.weightScale,
-    }),
-  )
+  const plan =
+    (await earlierPlan(json, context, session)) ?? ofFile('the draft', await planPublication(json, context))
   const { problems } = await withFindings(session.reporter, async ({ add, under }) => {
     for (const line of planWarnings(plan)) under('exchanges').warn(line)
     if (list) warnOfWeights(list.voters, under('weights'))

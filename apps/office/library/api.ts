@@ -37,7 +37,7 @@ export interface VoterRecord {
 
 /** An act that is checked, but not signed. Nothing reaches the network before `sign`. */
 export interface Plan<Outcome = void> {
-  /** The uuids of the elections that the signature is for. Empty if nothing is left to sign. */
+  /** The uuids of the elections that the signature is for. Empty for a request that is made already. */
   readonly elections: readonly string[]
   /** The hash of all that the signature will mean, with the codes of the problems. */
   readonly hash: string
@@ -53,7 +53,10 @@ export interface Plan<Outcome = void> {
   /**
    * Signs the plan, and waits until the signature is final. Fails with `not-accepted` unless `accept` has the
    * code of each problem. A registrar's plan is made again first, and fails with `plan-changed` if its hash
-   * differs. After `not-final-in-time`, the signature may still become final, so read the election first.
+   * differs.
+   *
+   * If the chain already has this very act, `sign` sends nothing and returns its outcome. If it has a part,
+   * `sign` sends the rest. So after a crash or `not-final-in-time`, plan and sign again.
    */
   sign(options?: { readonly accept?: readonly string[] }): Promise<Outcome>
 }
@@ -123,8 +126,9 @@ export interface Administrator {
    * their weights and ballot papers. Paths of pictures count from `directory`, by default the working
    * directory.
    *
-   * Store the plan's `id` before you sign. An election gets a random one, so a program that plans again after
-   * a crash must give it as the draft's `uuid`, or else it publishes a second election.
+   * The same draft has the same `id`. Without a `uuid`, the id follows from the content, with its times and
+   * officers. With a `uuid`, times such as `+1h` count from the call that first published it, and other
+   * content fails with `election-exists`.
    */
   planDraft(
     draft: object,
@@ -147,6 +151,9 @@ export interface Registrar {
    *
    * The directory `out` gets the command's files, so letters, e-mails and strikes by command work with it.
    * Its `credentials.csv` has all codes until you run `psephos credentials forget`, and is never overwritten.
+   * If it has the codes of this election and these voters, in any order, they are returned as they were made.
+   * Other codes there fail with `file-exists`.
+   *
    * Codes for corrected copies, and for elections with exchanges or return codes, need the commands.
    */
   makeCodes(
@@ -180,7 +187,8 @@ export interface Registrar {
   ): Promise<Plan<{ readonly isAccepted: boolean }>>
   /**
    * Plans a change of plans, like `psephos change`. A new request needs a reason. If all voting has ended,
-   * `close` plans a release. After the count, `cancel` voids a result that depends on uncertain ballots.
+   * `close` plans a release, unless it repeats your own closing. After the count, `cancel` voids a result that
+   * depends on uncertain ballots.
    */
   planChange(id: string, change: Change, options?: { readonly reason?: string }): Promise<RequestPlan>
   /** Plans to let the count of a closed election begin, like `psephos election release`. */

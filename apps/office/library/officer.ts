@@ -3,12 +3,13 @@ import * as z from 'zod'
 import { present } from '../../../core/base/index.ts'
 import { isWebSocket } from '../../../network/multiaddrs.ts'
 import { loadKey } from '../../../node/keys/keys.ts'
-import { hasStableCode, OfficeError } from '../error.ts'
+import { hasStableCode, isFailure, OfficeError } from '../error.ts'
 import { FINALITY_TIMEOUT_S } from '../limits.ts'
 import { knownPeers, openClient, readTrust } from '../network.ts'
 import { openSession, type Session, type SigningOffice } from '../offices.ts'
 import { type Approved, approve, hashOfPlan, type Plan } from '../plan.ts'
 import { problemLine } from '../problem.ts'
+import { lookUntil } from '../transact.ts'
 import type * as api from './api.ts'
 import { checked } from './arguments.ts'
 
@@ -81,15 +82,27 @@ function rethrown(error: unknown): never {
   throw new OfficeError(error.code, error.message, error)
 }
 
-/** The three steps of an act. */
+/** The refusals that a transaction gets if an equal one has just become final. */
+const TOO_LATE = [
+  'election-exists',
+  'roll-exists',
+  'already-signed',
+  'wrong-step',
+  'wrong-phase',
+  'change-invalid',
+]
+
+/** The steps of an act. */
 interface Steps<P extends Plan, Shown, Outcome> {
   /** Runs again before the signature, because a program can keep a plan for long. */
   plan(session: Session): Promise<P>
   show(plan: P, session: Session): Shown
   sign(plan: Approved<P>, session: Session): Promise<Outcome>
+  /** Returns the outcome if the chain already has the whole act that was shown. Sends nothing. */
+  earlier(plan: P, session: Session): Promise<{ readonly outcome: Outcome } | undefined>
 }
 
-/** Makes a plan, and returns it in the form that programs see. */
+/** Makes a plan, and returns it in the form that programs see. Its `sign` can be repeated. */
 export function offer<P extends Plan, Shown extends { readonly text: string }, Outcome>(
   officer: Officer,
   steps: Steps<P, Shown, Outcome>,
@@ -104,8 +117,22 @@ export function offer<P extends Plan, Shown extends { readonly text: string }, O
       ...present({ field: one.field }),
     }))
     const sign: api.Plan<Outcome>['sign'] = async (options = {}) => {
-      requireAccepted(plan, checked('options', SIGNING, options).accept)
-      return officer.run(async (now) => steps.sign(approve(await steps.plan(now), hash), now))
+      const { accept } = checked('options', SIGNING, options)
+      return officer.run(async (now) => {
+        const earlier = () => steps.earlier(plan, now)
+        const before = await earlier()
+        if (before) return before.outcome
+        requireAccepted(plan, accept)
+        try {
+          return await steps.sign(approve(await steps.plan(now), hash), now)
+        } catch (error) {
+          // A transaction that an interrupted run has sent can become final at any moment.
+          const since = isFailure(error, ...TOO_LATE) ? lookUntil(earlier, Boolean) : earlier()
+          const made = await since.catch(() => undefined)
+          if (made) return made.outcome
+          throw error
+        }
+      })
     }
     return {
       ...structuredClone({ ...steps.show(plan, session), elections: plan.elections, problems }),

@@ -3,10 +3,11 @@ import * as z from 'zod'
 import { reconciliationOf } from '../../../client/index.ts'
 import { decisionJson } from '../../../client/verdict/index.ts'
 import { present } from '../../../core/base/index.ts'
+import { isFailure } from '../error.ts'
 import type { Session } from '../offices.ts'
 import { outcomeJson } from '../output/text/changes.ts'
 import { leftOutLines, notesOf, previewLines, retractionLines } from '../output/text/request-preview.ts'
-import { isMade, requireInTime, settledOutcomes, signChange } from '../plans/changes/plan.ts'
+import { changePlan, isMade, requireInTime, settledOutcomes, signChange } from '../plans/changes/plan.ts'
 import { electionsOf } from '../plans/changes/scope.ts'
 import {
   planNamedChange,
@@ -16,7 +17,8 @@ import {
   planNamedSignature,
 } from '../plans/requests/by-name.ts'
 import type { CosigningPlan } from '../plans/requests/cosign.ts'
-import { outcomeOf, waitingActs } from '../reading/chain/standing.ts'
+import { earlierClosing, earlierOutcomes, historyOf } from '../plans/requests/earlier.ts'
+import { type AnyStatus, outcomeOf, waitingActs } from '../reading/chain/standing.ts'
 import type { OfficeOptions, Registrar, RequestPlan } from './api.ts'
 import { checked } from './arguments.ts'
 import { type Officer, offer, openOfficer } from './officer.ts'
@@ -51,15 +53,18 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
       const { reason } = checked('options', REASON, more)
       // A time such as +1h must stay the same when the plan is made again.
       const named = { ...checked('change', CHANGE, change), now: Date.now() }
-      return offerRequest(officer, checked('id', ID, id), (session) =>
-        planNamedChange(session, id, named, reason),
-      )
+      return offerRequest(officer, checked('id', ID, id), async (session) => {
+        const closing = named.kind === 'close' ? await earlierClosing(session, id, reason) : undefined
+        return closing ?? planNamedChange(session, id, named, reason)
+      })
     },
     planRelease: async (id, more = {}) => ask(planNamedRelease, id, checked('options', REASON, more).reason),
     planDeclaration: async (id, more = {}) =>
       ask(planNamedDeclaration, id, checked('options', DECLARING, more)),
-    planSignature: async (id, request) => ask(planNamedSignature, id, checked('request', ID, request)),
-    planRetraction: async (id, request) => ask(planNamedRetraction, id, checked('request', ID, request)),
+    planSignature: async (id, request) =>
+      ask(orEnded(planNamedSignature, 'isMade'), id, checked('request', ID, request)),
+    planRetraction: async (id, request) =>
+      ask(orEnded(planNamedRetraction, 'isRetracted'), id, checked('request', ID, request)),
     requests: (id) =>
       officer.run(async ({ client, genesis }) =>
         waitingActs(await electionsOf(client, checked('id', ID, id))).map((one) => outcomeJson(one, genesis)),
@@ -68,11 +73,30 @@ export async function openRegistrar(options: OfficeOptions): Promise<Registrar> 
   }
 }
 
+/** A plan without requests says here whether its act is made. By default, it is. */
+type EndedPlan = CosigningPlan & { readonly isMade?: boolean }
+type Planner = (session: Session, id: string, request: string) => Promise<EndedPlan>
+
+/** Lets a planner return an empty plan, if its request is gone because it has reached `goal`. */
+function orEnded(plan: Planner, goal: 'isMade' | 'isRetracted'): Planner {
+  return (session, id, request) =>
+    plan(session, id, request).catch(async (error: unknown) => {
+      if (!isFailure(error, 'unknown-request', 'change-invalid')) throw error
+      const history = await historyOf(session, await electionsOf(session.client, id), request)
+      if (!history[goal]) throw error
+      return { ...changePlan([]), isMade: history.isMade }
+    })
+}
+
 function offerRequest(
   officer: Officer,
   id: string,
-  planOf: (session: Session) => Promise<CosigningPlan>,
+  planOf: (session: Session) => Promise<EndedPlan>,
 ): Promise<RequestPlan> {
+  const resultOf = (plan: EndedPlan, outcomes: readonly AnyStatus[], { genesis }: Session) => ({
+    isMade: plan.isMade ?? isMade(plan, outcomes),
+    requests: outcomes.map((one) => outcomeJson(one, genesis)),
+  })
   return offer(officer, {
     plan: async (session) => {
       const plan = await planOf(session)
@@ -93,10 +117,11 @@ function offerRequest(
     sign: async (plan, session) => {
       const outcomes = settledOutcomes(plan) ?? (await signChange(plan, session))
       requireInTime(plan, outcomes)
-      return {
-        isMade: isMade(plan, outcomes),
-        requests: outcomes.map((one) => outcomeJson(one, session.genesis)),
-      }
+      return resultOf(plan, outcomes, session)
+    },
+    earlier: async (plan, session) => {
+      const outcomes = await earlierOutcomes(plan, session)
+      return outcomes && { outcome: resultOf(plan, outcomes, session) }
     },
   })
 }

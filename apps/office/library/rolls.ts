@@ -1,23 +1,23 @@
 /** Makes codes and plans rolls for programs. */
+import { join } from 'node:path'
 import * as z from 'zod'
 import type { Client } from '../../../client/index.ts'
 import { exchangeIn } from '../../../core/election/internal.ts'
 import {
   companionOf,
   type ElectionRecord,
-  isDraft,
   isSeriesId,
+  isVoid,
   membershipOf,
   provisionsOf,
   statusOf,
 } from '../../../core/ledger/index.ts'
 import { usageError } from '../error.ts'
 import { warn } from '../message.ts'
-import type { Session } from '../offices.ts'
 import { electionName } from '../plans/changes/requests.ts'
 import { electionsOf } from '../plans/changes/scope.ts'
 import { custodyText } from '../plans/drafts/custody.ts'
-import { planRolls, signRolls } from '../plans/rolls/roll-signing.ts'
+import { type CheckedRoll, planRolls, signedRolls, signRolls } from '../plans/rolls/roll-signing.ts'
 import { standingOf } from '../plans/rolls/roll-transactions.ts'
 import { fetchPapers } from '../reading/chain/papers.ts'
 import { doubtsOf } from '../reading/voters/doubts.ts'
@@ -27,8 +27,10 @@ import { generateCredentials, linksFor, tableOf } from '../register/codes/creden
 import { allCodesIn } from '../register/codes/credentials-file.ts'
 import { allot, audienceColumns } from '../register/rolls/series/allot.ts'
 import { generatePapers } from '../register/rolls/series/codes.ts'
+import { REGISTERS_FILE } from '../register/rolls/series/registers.ts'
 import type { Registrar } from './api.ts'
 import { checked } from './arguments.ts'
+import { earlierCodes, fillAtomically, finishFilling } from './codes.ts'
 import { type Officer, offer } from './officer.ts'
 import { listOf } from './voters.ts'
 
@@ -49,24 +51,32 @@ export function codeMaker(officer: Officer): Registrar['makeCodes'] {
       listOnly: true,
       ...(page && { page: [page] }),
     }
-    const write = async ({ client, reporter }: Session) => {
+    const { files, credentials } = await officer.run(async ({ client, reporter }) => {
       const records = await electionsOf(client, id)
+      const papers = isSeriesId(id) ? await fetchPapers(client, id) : undefined
+      const files = papers
+        ? { roll: join(out, REGISTERS_FILE) }
+        : { roll: join(out, 'roll.json'), register: join(out, 'register.csv') }
+      await finishFilling(out)
+      const earlier = await earlierCodes(id, out, list, records, reporter)
+      if (earlier) return { files, credentials: earlier }
       for (const record of records) {
         const obstacle = await obstacleToCodes(client, id, record)
         if (obstacle !== undefined)
           throw usageError(`no codes were made: ${electionName(record)} ${obstacle}`)
       }
       const table = tableOf(listAtScale(list, requiredScale(records[0]!)))
-      const papers = isSeriesId(id) ? await fetchPapers(client, id) : undefined
       for (const column of openColumns(list.layout, audienceColumns(papers?.series)))
         warn(reporter, openColumnDoubt(column, list.layout).message)
-      if (papers) return { roll: (await generatePapers(papers, table, options, reporter)).roll }
       const { spares = 0 } = provisionsOf(records[0]!)
-      const { roll, files } = await generateCredentials(table, { ...options, spares }, reporter)
-      return { roll, register: files.register }
-    }
-    const files = await officer.run(write)
-    const [credentials, linkOf] = [await allCodesIn(out), linksFor(options)]
+      await fillAtomically(out, (draft) =>
+        papers
+          ? generatePapers(papers, table, { ...options, out: draft }, reporter)
+          : generateCredentials(table, { ...options, out: draft, spares }, reporter),
+      )
+      return { files, credentials: await allCodesIn(out) }
+    })
+    const linkOf = linksFor(options)
     const codes = voters.map((voter, i) => {
       const credential = credentials[i]!
       return { voter, credential, ...(linkOf && { link: linkOf(credential) }) }
@@ -87,8 +97,8 @@ async function obstacleToCodes(
     return `is a ballot paper; give the id of all, ${member.id}`
   if (!isSeriesId(id) && uuid !== id)
     return 'is one electorate of this poll; make the codes for the uuid of each'
-  if (record.roll !== undefined) return 'has accepted its roll already'
-  if (!isDraft(record)) return `is ${statusOf(record)}; it needs a new draft`
+  if (isVoid(record)) return `is ${statusOf(record)}; it needs a new draft`
+  if (record.roll !== undefined) return 'has accepted its roll already, and "out" does not have its codes'
   if (companionOf(record).corrects !== undefined) return 'is a corrected copy; use psephos credentials copy'
   if (provisionsOf(record).returnCodes)
     return 'has return codes, which need printed letters; use psephos credentials generate'
@@ -106,7 +116,8 @@ export function rollPlanner(officer: Officer, publishes: boolean): Registrar['pl
     return offer(officer, {
       plan: async ({ client, key, reporter }) => {
         const own = { registrar: key.publicKey, signer: { key: officer.keyFile, signingKey: key } }
-        const input = { ...own, list, publishes, ...(register !== undefined && { register: [register] }) }
+        const compared = { list, ...(register !== undefined && { register: [register] }) }
+        const input = { ...own, ...compared, publishes, isRepeatable: true }
         const plan = await planRolls(client, id, roll, input, reporter)
         const ofPapers = hasPapers ? allot((await fetchPapers(client, id)).series, list).doubts : []
         const problems = [
@@ -119,10 +130,15 @@ export function rollPlanner(officer: Officer, publishes: boolean): Registrar['pl
       show: ({ rolls, custody }) => ({
         text: [...rolls.flatMap(({ terms }) => terms), ...custodyText(custody)].join('\n'),
       }),
-      sign: async (plan, session) => {
-        const signed = await signRolls(plan, session)
-        return { isAccepted: signed.every((one) => standingOf(one.record, one.roll)?.accepted) }
+      sign: async (plan, session) => outcomeOf(await signRolls(plan, session)),
+      earlier: async (plan, session) => {
+        const signed = await signedRolls(plan, session)
+        return signed && { outcome: outcomeOf(signed) }
       },
     })
   }
+}
+
+function outcomeOf(signed: readonly CheckedRoll[]): { readonly isAccepted: boolean } {
+  return { isAccepted: signed.every(({ record, roll }) => standingOf(record, roll)?.accepted) }
 }

@@ -1,6 +1,6 @@
 /** `psephos/office` against a chain in memory. */
 import { strict as assert } from 'node:assert'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs'
 import { Administrator, OfficeError, Registrar } from '../../../apps/office/library/office.ts'
 import { listOf } from '../../../apps/office/library/voters.ts'
 import { credentialOf } from '../../../client/index.ts'
@@ -9,6 +9,7 @@ import { closingOf, statusOf, withdrawalsOf } from '../../../core/ledger/index.t
 import { zoneData } from '../../../node/zone-data.ts'
 import { aClosedMayor, countMayor } from '../../support/client/declared.ts'
 import { aVotedElection, removeRegistrar } from '../../support/client/ending-scenes.ts'
+import { RANGE } from '../../support/ledger/changes.ts'
 import { strikeOff } from '../../support/ledger/endings.ts'
 import * as b from '../../support/ledger/ledger-builders.ts'
 import { inTown, type Town } from '../../support/office/town.ts'
@@ -99,7 +100,6 @@ describe('psephos/office', () => {
       const id = await publish({ ...DRAFT, spares: 2 })
       const making = { voters, out: path('codes'), page: 'https://vote.example.org/' }
       const { files, codes } = await first.makeCodes(id, making)
-      await assert.rejects(first.makeCodes(id, making), { code: 'file-exists' })
       assert.deepEqual(
         codes.map(({ voter }) => voter),
         voters,
@@ -240,11 +240,188 @@ describe('psephos/office', () => {
     const lot = b.recordOf(chain, uuid).draft.questions[0]!.answers.flat().reverse()
     return inOffice(async ({ first, second }) => {
       await assert.rejects(first.planDeclaration(uuid), { code: 'tie-open' })
-      const { requests } = await (await first.planDeclaration(uuid, { lot })).sign()
+      const other = await second.planDeclaration(uuid, { lot: lot.toReversed() })
+      const declaration = await first.planDeclaration(uuid, { lot })
+      const { requests } = await declaration.sign()
       const plan = await second.planSignature(uuid, requests[0]!.request)
       assert.equal(plan.decisions[0]?.questions[0]?.winners[0]?.name, lot[0])
       await plan.sign()
       assert.equal(statusOf(b.recordOf(chain, uuid)), 'declared')
+      for (const again of [declaration, plan, await second.planSignature(uuid, requests[0]!.request)])
+        assert.equal((await again.sign()).isMade, true)
+      await assert.rejects(other.sign(), { code: 'lot-unfit' })
+    }, chain)
+  })
+
+  it('publishes a draft once, however often it is planned and signed, also after its opening', () =>
+    inOffice(async ({ administrator, chain }) => {
+      const times = { opensAt: new Date(Date.now() + 3_600_000), closesAt: new Date(Date.now() + 7_200_000) }
+      const papers = ['A', 'B'].map((name) => ({ name, questions }))
+      const days = { opensAt: '+241h', closesAt: '+243h' }
+      const drafts = [
+        { ...DRAFT, ...times },
+        { ...DRAFT, uuid: 'BoathouseVote1' },
+        { ...DRAFT, ...days, uuid: 'BoathouseVote2', exchange: { voters: 100 } },
+        { ...DRAFT, ...times, electorates: ['North', 'South'] },
+        { ...TERMS, ...times, papers },
+      ]
+      const run = async (): Promise<readonly string[]> => {
+        const ids: string[] = []
+        for (const draft of drafts) {
+          const plan = await administrator.planDraft(draft)
+          await plan.sign()
+          await plan.sign()
+          ids.push(plan.id)
+        }
+        return ids
+      }
+      const ids = await run()
+      for (const ms of [1000, 3_700_000]) {
+        b.extend(chain, [], Date.now() + ms)
+        const { length } = chain.blocks
+        // The plain election has got no roll, so its content would now be a new election.
+        if (ms > 1000) drafts.shift()
+        assert.deepEqual([await run(), chain.blocks.length], [ids.slice(-drafts.length), length])
+      }
+    }))
+
+  it('refuses other content under an id, and takes the draft of a run that was final only after the plan', () =>
+    inOffice(async ({ administrator, publish, chain }) => {
+      const draft = { ...DRAFT, uuid: 'BoathouseVote1' }
+      const first = await administrator.planDraft(draft)
+      b.extend(chain, [], Date.now() + 5000)
+      const second = await administrator.planDraft(draft)
+      await first.sign()
+      await second.sign()
+      const others = [{ name: 'Other' }, { opensAt: '+4h', closesAt: '+5h' }]
+      await Promise.all(
+        others.map((other) => assert.rejects(publish({ ...draft, ...other }), { code: 'election-exists' })),
+      )
+    }))
+
+  it('repeats the drafts of a cancelled election and of its copy, but hands out no dead codes', () =>
+    inOffice(async (office) => {
+      const { first, second, publish, path, warnings, chain } = office
+      const original = { ...DRAFT, uuid: 'BoathouseVote1' }
+      const copy = { ...DRAFT, uuid: 'BoathouseVote2', corrects: original.uuid }
+      await acceptRoll(office, await publish(original))
+      const files = {
+        roll: path(`${original.uuid}/roll.json`),
+        register: path(`${original.uuid}/register.csv`),
+      }
+      for (const one of [first, second, first])
+        await (await one.planChange(original.uuid, { kind: 'cancel' }, { reason: 'Typo' })).sign()
+      await publish(copy)
+      const { length } = chain.blocks
+      for (const draft of [original, copy]) await publish(draft)
+      assert.ok((await (await second.planRollSignature(original.uuid, files, voters)).sign()).isAccepted)
+      assert.equal(chain.blocks.length, length)
+      assert.match(warnings.join(), /published before, and is cancelled/)
+      await assert.rejects(
+        first.makeCodes(original.uuid, { voters, out: path(original.uuid) }),
+        /is cancelled/,
+      )
+    }))
+
+  it('gives a new id to a draft without a uuid, if the same one was withdrawn', () =>
+    inOffice(async ({ publish, administer }) => {
+      const soon = {
+        ...DRAFT,
+        opensAt: new Date(Date.now() + 3_600_000),
+        closesAt: new Date(Date.now() + 7_200_000),
+      }
+      const id = await publish(soon)
+      assert.equal((await administer('withdraw', id, '--reason', 'Later')).exitCode, 0)
+      assert.notEqual(await publish(soon), id)
+    }))
+
+  it('returns the same codes and the outcome of a roll again, for an election and for ballot papers', () =>
+    inOffice(async ({ first, second, publish, path, chain }) => {
+      const papers = [
+        { name: 'All', questions },
+        { name: 'Ward 1', for: { Ward: 1 }, questions },
+      ]
+      const accept = ['weights', 'papers']
+      const owners = [...voters, { name: 'Ada', id: 9, columns: { Ward: '1' } }].map((one, i) => ({
+        ...one,
+        weight: `${i + 1}.5`,
+      }))
+      for (const draft of [DRAFT, { ...TERMS, papers }]) {
+        const id = await publish({ ...draft, spares: 2, weightScale: 10 })
+        const making = { voters: owners, out: path(id) }
+        const made = await first.makeCodes(id, making)
+        const stale = await first.makeCodes(id, { ...making, out: path(`${id}-2`) })
+        const roll = await first.planRoll(id, made.files, owners)
+        for (const isAccepted of [false, true]) {
+          await (isAccepted ? await second.planRollSignature(id, made.files, owners) : roll).sign({ accept })
+          const { length } = chain.blocks
+          const again = await first.makeCodes(id, { ...making, voters: owners.toReversed() })
+          assert.deepEqual(again, { ...made, codes: made.codes.toReversed() })
+          for (const plan of [roll, await first.planRoll(id, made.files, owners)])
+            assert.deepEqual(await plan.sign(), { isAccepted })
+          assert.equal(chain.blocks.length, length)
+        }
+        for (const others of [owners.slice(1), owners.map((one) => ({ ...one, weight: 1 }))])
+          await assert.rejects(first.makeCodes(id, { ...making, voters: others }), { code: 'file-exists' })
+        await assert.rejects(first.makeCodes(await publish(DRAFT), making), { code: 'file-exists' })
+        await assert.rejects(first.makeCodes(id, { ...making, out: path(`${id}-2`) }), /accepted its roll/)
+        await assert.rejects(first.planRoll(id, stale.files, owners), { code: 'roll-exists' })
+      }
+    }))
+
+  it('finishes or discards the files of codes that a crash has left, and keeps other files', () =>
+    inOffice(async ({ first, publish, path, write }) => {
+      const id = await publish(DRAFT)
+      const making = { voters, out: path('codes') }
+      mkdirSync(path('codes/.unfinished-codes-1'), { recursive: true })
+      write('codes/.unfinished-codes-1/credentials.csv', 'name,cred')
+      write('codes/notes.txt', 'mine')
+      const made = await first.makeCodes(id, making)
+      const names = ['credentials.csv', 'mapping.json', 'notes.txt', 'register.csv', 'roll.json']
+      assert.deepEqual(readdirSync(making.out).sort(), names)
+      mkdirSync(path('codes/.finished-codes'))
+      renameSync(made.files.roll, path('codes/.finished-codes/roll.json'))
+      assert.deepEqual([await first.makeCodes(id, making), readdirSync(making.out).sort()], [made, names])
+    }))
+
+  it('repeats a retraction and a change without a second signature', () =>
+    inOffice(async (office) => {
+      const { first, second, publish, chain } = office
+      const id = await publish({ ...DRAFT, latestClosing: '+5h' })
+      await acceptRoll(office, id)
+      const { requests } = await (await first.planChange(id, { kind: 'cancel' }, { reason: 'Storm' })).sign()
+      const { request } = requests[0]!
+      const retraction = await first.planRetraction(id, request)
+      const retracted = await retraction.sign()
+      assert.deepEqual(await retraction.sign(), retracted)
+      assert.equal((await (await first.planRetraction(id, request)).sign()).isMade, false)
+      await assert.rejects(second.planRetraction(id, request), { code: 'unknown-request' })
+      await assert.rejects(second.planSignature(id, request), { code: 'unknown-request' })
+
+      const to = new Date(Date.now() + 3 * 3_600_000)
+      const move = await first.planChange(id, { kind: 'move', to }, { reason: 'Storm' })
+      assert.deepEqual(await move.sign(), await move.sign())
+      await (await second.planChange(id, { kind: 'move', to })).sign()
+      const { length } = chain.blocks
+      assert.deepEqual([(await move.sign()).isMade, chain.blocks.length], [true, length])
+    }))
+
+  it('does not release the count when a closing is repeated, and repeats a release', () => {
+    const { chain, uuid } = aVotedElection({ release: true, closing: { ...RANGE, reopenMs: 0 } }, [2, 1])
+    return inOffice(async ({ first, second }) => {
+      const close = async (one: Registrar) =>
+        (await one.planChange(uuid, { kind: 'close' }, { reason: 'All have voted' })).sign()
+      for (const one of [first, second, first, second]) await close(one)
+      b.extend(chain, [])
+      await close(first)
+      assert.deepEqual([statusOf(b.recordOf(chain, uuid)), await first.requests(uuid)], ['closed', []])
+      const release = await first.planRelease(uuid)
+      const { requests } = await release.sign()
+      assert.deepEqual(await (await first.planRelease(uuid)).sign(), { isMade: false, requests })
+      const cosign = async () => (await second.planSignature(uuid, requests[0]!.request)).sign()
+      await cosign()
+      b.extend(chain, [])
+      assert.deepEqual([(await release.sign()).isMade, (await cosign()).isMade], [true, true])
     }, chain)
   })
 

@@ -72,11 +72,13 @@ export interface PlanContext extends DraftSurroundings, Origin {
   /** The weights on the list of voters, if there is one. */
   readonly listed?: readonly bigint[] | undefined
   readonly findRecord: (uuid: string) => Promise<ElectionRecord | undefined>
+  /** Chooses the uuid of a plain election that states none. Default: `newUuid`. */
+  readonly uuidFor?: (draft: AccompaniedDraft) => Promise<string>
 }
 
 type Planned<T = Elections> = Result<T, Refusal & Pick<PlanRefusal, 'obstacle'>>
 
-/** Stands in for the uuid of an election with exchanges, until that is derived from its contents. */
+/** Stands in for the uuid of an election, until that is derived from its contents. */
 const UNNAMED = '11111111111111'
 
 const CORRECTS = z.looseObject({ corrects: z.string().refine(isUuid) })
@@ -96,7 +98,9 @@ export async function planPublication(
   if (original === undefined)
     return refuse('unknown-election', `"corrects": there is no election ${corrects}`)
   const fault = correctionFault(original, draft, context)
-  if (fault) return refuse('draft-invalid', `"corrects": election ${corrects} ${fault}`)
+  // A copy that is published may have taken the place of its original.
+  if (fault && !(await context.findRecord(draft.uuid)))
+    return refuse('draft-invalid', `"corrects": election ${corrects} ${fault}`)
   return ok({ ...plan, original, problems: [...plan.problems, ...makerProblems(original, draft, context)] })
 }
 
@@ -204,7 +208,7 @@ async function readElections(json: unknown, context: PlanContext): Promise<Plann
   const file = withoutExchange(json)
   if (!file.ok) return file
   const { exchange, ofElectorates: fields = exchange ? [exchange] : [] } = file.value
-  const read = (isPollFile(json) ? readPoll : readSingle)(file.value, context)
+  const read = await (isPollFile(json) ? readPoll : readSingle)(file.value, context)
   if (!read.ok) return read
   const first = read.value.drafts[0]!
   const { weightScale = 1 } = rulesIn(first) ?? {}
@@ -223,11 +227,12 @@ async function readElections(json: unknown, context: PlanContext): Promise<Plann
   )
 }
 
-function readSingle({ draft, exchange }: DividedFile, context: PlanContext): Planned {
-  const read = readDraft(draft, exchange ? { ...context, newUuid: () => UNNAMED } : context)
+async function readSingle({ draft, exchange }: DividedFile, context: PlanContext): Promise<Planned> {
+  const uuidFor = exchange ? (one: ElectionDraft) => uuidOfContents(one, exchange, context) : context.uuidFor
+  const read = readDraft(draft, uuidFor ? { ...context, newUuid: () => UNNAMED } : context)
   if (!read.ok) return read
-  if (!exchange || read.value.uuid !== UNNAMED) return ok({ drafts: [read.value] })
-  return ok({ drafts: [{ ...read.value, uuid: uuidOfContents(read.value, exchange, context) }] })
+  if (!uuidFor || read.value.uuid !== UNNAMED) return ok({ drafts: [read.value] })
+  return ok({ drafts: [{ ...read.value, uuid: await uuidFor(read.value) }] })
 }
 
 function readPoll({ draft, exchange }: DividedFile, context: PlanContext): Planned {

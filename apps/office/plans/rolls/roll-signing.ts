@@ -5,7 +5,7 @@
 
 import { dirname } from 'node:path'
 import type { Client, Custody } from '../../../../client/index.ts'
-import { shell, toHex } from '../../../../core/base/index.ts'
+import { equalBytes, shell, toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'
 import {
   awaitsItsPoll,
@@ -54,7 +54,13 @@ import { readOrigin } from '../changes/scope.ts'
 import { custodyProblems } from '../drafts/custody.ts'
 import { readTerms } from '../drafts/terms.ts'
 import { replacementProblems, requireMakersRegister, requireMakersTurn, withOwnRegister } from './maker.ts'
-import { afterSigning, requireFitForReturnCodes, requirePrintersRoll } from './return-key.ts'
+import {
+  afterSigning,
+  awaitsReturnKey,
+  isPrinter,
+  requireFitForReturnCodes,
+  requirePrintersRoll,
+} from './return-key.ts'
 import { type Comparison, compareWithList, type ListInput } from './roll-list.ts'
 import { despiteCopies, publishRoll, signRoll, standingOf } from './roll-transactions.ts'
 import { comparePapers, ofPaper } from './series-rolls.ts'
@@ -66,6 +72,8 @@ export interface RollInput extends ListInput, ListedExchangeOptions {
   readonly registrar?: Uint8Array | undefined
   /** Whether to publish the rolls, too. Otherwise, another registrar must have published them. */
   readonly publishes?: boolean
+  /** Whether an election that has accepted this very roll is never an error. */
+  readonly isRepeatable?: boolean
   /** What to do with the roll of a reserve exchange that is not needed so far. By default, it is a problem. */
   readonly earlyReserve?: 'refuse' | 'sign'
 }
@@ -239,10 +247,11 @@ async function withScale(
 function requireTakes(
   record: ElectionRecord,
   roll: NamedRoll,
-  { id, registrar, publishes }: MemberInput,
+  { id, registrar, publishes, isRepeatable }: MemberInput,
 ): void {
   const { uuid } = record.draft
   const isKnown = standingOf(record, roll) !== undefined
+  if (isRepeatable && isKnown && record.roll !== undefined) return
   const cosigns = registrar !== undefined && !publishes
   if (isVoid(record) && (cosigns || (publishes && record.roll === undefined)))
     throw new OfficeError(
@@ -303,16 +312,39 @@ async function checkExchanges(
   return true
 }
 
+/** Notes the compared registers beside the key. Fails if a roll was compared with another register before. */
+async function noteRegisters({ rolls, notes }: RollPlan, { key, reporter }: Session): Promise<void> {
+  if (notes === undefined) return
+  for (const { record, roll, registers, groups } of rolls) {
+    const fingerprints = registers.map((register) => fingerprintOf(register, key))
+    await fixRegisters(notes, record, roll.hash, fingerprints, reporter)
+    if (groups) await noteHolders({ key: notes, signingKey: key }, groups.holders, groups.comparedRolls)
+  }
+}
+
+/** Returns what {@link signRolls} would, if the chain has the registrar's signatures and no return key is due. */
+export async function signedRolls(
+  plan: RollPlan,
+  session: Session,
+): Promise<readonly CheckedRoll[] | undefined> {
+  const { client, key } = session
+  const rolls: CheckedRoll[] = []
+  for (const one of plan.rolls) {
+    const { record } = await client.election(one.record.draft.uuid)
+    const { accepted, signers = [] } = standingOf(record, one.roll) ?? {}
+    const isKeyDue = accepted && awaitsReturnKey(record) && isPrinter(record, key.publicKey)
+    if (isKeyDue || !signers.some((signer) => equalBytes(signer, key.publicKey))) return undefined
+    rolls.push({ ...one, record })
+  }
+  await noteRegisters(plan, session)
+  return rolls
+}
+
 /** Signs the rolls, and sends the return keys that this makes due. Returns the rolls with the new records. */
 export async function signRolls(plan: Approved<RollPlan>, session: Session): Promise<readonly CheckedRoll[]> {
-  const { key, reporter } = session
-  const { rolls, notes } = plan
-  if (notes !== undefined)
-    for (const { record, roll, registers, groups } of rolls) {
-      const fingerprints = registers.map((register) => fingerprintOf(register, key))
-      await fixRegisters(notes, record, roll.hash, fingerprints, reporter)
-      if (groups) await noteHolders({ key: notes, signingKey: key }, groups.holders, groups.comparedRolls)
-    }
+  const { reporter } = session
+  const { rolls } = plan
+  await noteRegisters(plan, session)
   const signed: ElectionRecord[] = []
   for (const { record, roll } of rolls) {
     const { uuid } = record.draft

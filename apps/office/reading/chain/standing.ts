@@ -55,7 +55,7 @@ export type AnyRequested = RequestedChange<WholeAct>
 export type AnyStatus = ChangeStatus<WholeAct>
 
 /** Length of a request's id. With 160 bits, no registrar can make two requests with the same id. */
-const ID_DIGITS = 40
+export const ID_DIGITS = 40
 
 /** Returns the id by which people name a change. It is the same in every election, and stays once it is made. */
 export function requestId({ change, reason, expiresAt }: ChangeRequest): string {

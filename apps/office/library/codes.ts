@@ -1,0 +1,91 @@
+/** Keeps the files of `makeCodes` whole through a crash, and reads their codes again. */
+import { mkdtemp, readdir, rm } from 'node:fs/promises'
+import { join } from 'node:path'
+import { equalBytes, toHex } from '../../../core/base/index.ts'
+import { type ElectionRecord, isCopy, isVoid, provisionsOf } from '../../../core/ledger/index.ts'
+import { moveDurably } from '../../../node/file-system.ts'
+import { exists } from '../../../node/home/home.ts'
+import { isFailure, OfficeError } from '../error.ts'
+import { makePrivateDirectory, requireFree, unwritable } from '../files.ts'
+import { compareWithList } from '../plans/rolls/roll-list.ts'
+import type { VotersFile } from '../reading/voters/voters-in.ts'
+import { pointAt } from '../register/codes/credentials.ts'
+import { allCodesIn } from '../register/codes/credentials-file.ts'
+import { pointsFor } from '../register/codes/issue.ts'
+import { asAccepted, readRoll } from '../register/codes/roll.ts'
+import { withFindings } from '../register/rolls/findings.ts'
+import type { Reporter } from '../reporter.ts'
+
+/** Begins the name of a folder whose files are being written. No caller has seen its codes. */
+const UNFINISHED = '.unfinished-codes-'
+/** The folder whose files are complete, and are being moved to their places. */
+const FINISHED = '.finished-codes'
+
+/** Adds all files that `fill` writes to a directory, or none. Fails if one of their names is taken. */
+export async function fillAtomically(out: string, fill: (draft: string) => Promise<unknown>): Promise<void> {
+  await makePrivateDirectory(out)
+  const draft = await mkdtemp(join(out, UNFINISHED)).catch(unwritable(out))
+  try {
+    await fill(draft)
+    for (const name of await readdir(draft)) await requireFree(join(out, name))
+    await moveDurably(draft, join(out, FINISHED)).catch(unwritable(out))
+  } finally {
+    await rm(draft, { recursive: true, force: true })
+  }
+  await finishFilling(out)
+}
+
+/** Moves complete files to their places, and deletes what an interrupted run has left incomplete. */
+export async function finishFilling(out: string): Promise<void> {
+  const namesIn = (directory: string): Promise<readonly string[]> => readdir(directory).catch(() => [])
+  for (const name of await namesIn(join(out, FINISHED))) {
+    await requireFree(join(out, name))
+    await moveDurably(join(out, FINISHED, name), join(out, name)).catch(unwritable(out))
+  }
+  for (const name of await namesIn(out))
+    if (name === FINISHED || name.startsWith(UNFINISHED))
+      await rm(join(out, name), { recursive: true, force: true }).catch(unwritable(out))
+}
+
+/**
+ * Returns the codes in `out`, in the order of the list. Undefined if it has none that a program may hand out,
+ * or the chain has accepted other ones. Fails if they are those of another election or of other voters.
+ */
+export async function earlierCodes(
+  id: string,
+  out: string,
+  list: VotersFile,
+  records: readonly ElectionRecord[],
+  reporter: Reporter,
+): Promise<readonly string[] | undefined> {
+  const path = join(out, 'credentials.csv')
+  const needsLetters = provisionsOf(records[0]!).returnCodes
+  if (needsLetters || records.every(isVoid) || !(await exists(path))) return undefined
+  const taken = (why: string, cause?: unknown): OfficeError =>
+    new OfficeError('file-exists', `${path} is kept, so name another "out" for new codes: ${why}`, cause)
+  try {
+    const [file, register] = [join(out, 'roll.json'), [join(out, 'register.csv')]]
+    const roll = { ...(await readRoll(file)), file }
+    const { people } = await withFindings(reporter, (findings) =>
+      compareWithList(roll, undefined, { list, register, unproven: 'refuse' }, findings),
+    )
+    const { credentials, points } = pointsFor(id, await allCodesIn(out))
+    const codeOf = new Map(credentials.map((code, i) => [toHex(pointAt(points, i)), code]))
+    const codes = people.flatMap(({ credential }) => codeOf.get(credential) ?? [])
+    if (codes.length === list.voters.length) return (await isOutdated(id, out, records)) ? undefined : codes
+  } catch (error) {
+    throw isFailure(error) ? taken(error.message, error) : error
+  }
+  throw taken(`it does not have these voters' codes for ${id}`)
+}
+
+/** Whether an election has accepted another roll than that in `out`. The copy of a paper has its own folder. */
+async function isOutdated(id: string, out: string, records: readonly ElectionRecord[]): Promise<boolean> {
+  for (const record of records) {
+    const { uuid } = record.draft
+    if (record.roll === undefined || (uuid !== id && isCopy(record))) continue
+    const roll = await readRoll(join(out, uuid === id ? '' : uuid, 'roll.json'))
+    if (!equalBytes(asAccepted(roll, record).hash, record.roll.hash)) return true
+  }
+  return false
+}

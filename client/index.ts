@@ -32,7 +32,14 @@ export { personBytes } from './enrolment/enrolled-as.ts'
 export type * from './enrolment/messages.ts'
 export * from './enrolment/receipts.ts'
 export type * from './enrolment/types.ts'
-export { asResult, type ClientError, orThrow, PsephosError, unlessUnknown } from './error.ts'
+export {
+  asResult,
+  type ClientError,
+  orThrow,
+  PsephosError,
+  type PsephosErrorCode,
+  unlessUnknown,
+} from './error.ts'
 export { type Checkpoint, type LightBlock, type LightHead, lightBlockOf } from './light/block.ts'
 export { compareCheckpoints, floorOf, NO_CHANGES, trustedStart, verifyFit } from './light/checkpoint.ts'
 export { checkpointFile, parseCheckpoint } from './light/checkpoint-file.ts'

@@ -1,6 +1,6 @@
 /**
- * The entry point of `psephos/client` for web pages. Node.js programs get `programs.ts` instead, which
- * exports the same names. A page reaches peers over HTTP and WebSockets.
+ * The client for web pages, which reach peers over HTTP and WebSockets. `browsers.ts` adds the checks of
+ * options, for which the voters' page has no room.
  */
 import { loadArithmetic, loadSecrets } from '../core/crypto/index.ts'
 import { createPageTransport } from '../network/browser.ts'

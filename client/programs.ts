@@ -1,9 +1,10 @@
 /**
- * The entry point of `psephos/client` for Node.js programs. Web pages get `pages.ts` instead, which exports
+ * The entry point of `psephos/client` for Node.js programs. Web pages get `browsers.ts` instead, which exports
  * the same names. A program reaches peers over TCP and WebSockets.
  */
 import { openLevelDatabase } from '../storage/index.ts'
 import type * as api from './api.ts'
+import { withCheckedOptions } from './arguments.ts'
 import { createClientTransport } from './connect.ts'
 import { openLightClient, openVoter, type Platform } from './voter.ts'
 
@@ -19,9 +20,11 @@ const NODE: Platform = {
 /** A light client: follows and verifies the headers of a network. */
 export type LightClient = api.LightClient
 /** Opens a light client. It connects when it is first used. */
-export const LightClient: api.Opener<LightClient> = { open: (options) => openLightClient(options, NODE) }
+export const LightClient: api.Opener<LightClient> = withCheckedOptions({
+  open: (options) => openLightClient(options, NODE),
+})
 
 /** A voter's client: reads elections, casts ballots and verifies receipts. */
 export type Voter = api.Voter
 /** Opens a voter's client. It connects when it is first used. */
-export const Voter: api.Opener<Voter> = { open: (options) => openVoter(options, NODE) }
+export const Voter: api.Opener<Voter> = withCheckedOptions({ open: (options) => openVoter(options, NODE) })

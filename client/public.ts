@@ -1,5 +1,5 @@
 /**
- * The names of `psephos/client`. `programs.ts` and `pages.ts` add `LightClient` and `Voter`, which differ by
+ * The names of `psephos/client`. `programs.ts` and `browsers.ts` add `LightClient` and `Voter`, which differ by
  * platform.
  */
 export type {

@@ -1,4 +1,4 @@
-/** Implements `psephos/client` for all platforms. The entry points are `programs.ts` and `pages.ts`. */
+/** Implements `psephos/client` for all platforms. The entry points are `programs.ts` and `browsers.ts`. */
 
 import { randomBytes } from '@noble/hashes/utils.js'
 import { equalBytes, fromHex, toHex } from '../core/base/index.ts'

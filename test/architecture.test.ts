@@ -65,7 +65,7 @@ const ENTRIES: readonly string[] = [
   'node/web/web-worker.ts',
   'apps/office/library/office.ts',
   'client/programs.ts',
-  'client/pages.ts',
+  'client/browsers.ts',
   'core/crypto/kernel/start-in-pages.ts',
   'core/crypto/kernel/at-once.ts',
   'apps/pages/vote/main.ts',

@@ -1,14 +1,55 @@
 /** Defines the error class for the tools that clerks, registrars and auditors use. */
+import type { PsephosErrorCode } from '../../client/index.ts'
 import type { Refusal, Result } from '../../core/base/index.ts'
+
+/** The codes of `psephos/office`. The ledger's refusals and later releases can bring further ones. */
+export type OfficeErrorCode =
+  | PsephosErrorCode
+  /** An argument is wrong, or the act needs a command. */
+  | 'usage'
+  /** The plan has a problem that `accept` lacks. */
+  | 'not-accepted'
+  /** The chain has changed since the plan was made. Plan again. */
+  | 'plan-changed'
+  /** The peers are too busy, or `close` has ended the work. Try again. */
+  | ('busy' | 'interrupted')
+  /** A file cannot be used. */
+  | ('file-not-found' | 'file-unreadable' | 'file-unwritable' | 'file-malformed' | 'file-too-large')
+  /** A file would be overwritten, such as that of other codes. */
+  | 'file-exists'
+  /** The genesis file or the key cannot be opened. */
+  | ('genesis-missing' | 'key-missing' | 'key-invalid' | 'key-exposed')
+  | ('passphrase-missing' | 'passphrase-wrong')
+  /** The key does not hold this office in the network or in the election. */
+  | ('unknown-administrator' | 'unknown-registrar' | 'not-maker' | 'not-printer')
+  /** The draft or one of its files cannot be published. */
+  | ('draft-invalid' | 'picture-damaged' | 'too-many-pixels' | 'not-a-pdf')
+  /** The id belongs to your election with other content, or to another administrator's. */
+  | ('election-exists' | 'id-taken')
+  /** The election's status or protocol version does not allow the act. */
+  | ('wrong-phase' | 'wrong-version' | 'poll-incomplete' | 'papers-unlike')
+  /** The voters are not valid, or are not those of the roll. */
+  | ('voters-invalid' | 'name-missing' | 'column-missing' | 'cell-unclear' | 'people-differ')
+  /** The election has accepted another roll. */
+  | 'roll-exists'
+  /** The roll cannot be signed. */
+  | ('roll-invalid' | 'roll-malformed' | 'roll-differs' | 'roll-unknown' | 'roll-too-short')
+  /** The register does not fit the roll, or has no valid seal. */
+  | ('register-invalid' | 'register-unfit' | 'register-differs' | 'register-secret')
+  | ('register-unproven' | 'register-unsealed')
+  /** The election's return codes cannot work. */
+  | ('return-codes-unfit' | 'return-secret-missing' | 'return-secret-locked')
+  /** The request is impossible, unknown, or made before its retraction. */
+  | ('change-invalid' | 'unknown-request' | 'change-made')
+  /** The declaration needs a decision about a tie or about uncertain ballots. */
+  | ('tie-open' | 'lot-unfit' | 'difference-open')
 
 /** A refusal of the office. `message` says what to do, in the words of the command for the same act. */
 export class OfficeError extends Error {
   override readonly name: string = 'OfficeError'
-  /**
-   * The stable code that the commands print, such as `usage`, `no-peer`, `draft-invalid` or `plan-changed`.
-   */
-  readonly code: string
-  constructor(code: string, message: string, cause?: unknown) {
+  /** The stable code, which the commands print, too. */
+  readonly code: OfficeErrorCode | (string & {})
+  constructor(code: OfficeErrorCode | (string & {}), message: string, cause?: unknown) {
     super(message, cause === undefined ? undefined : { cause })
     this.code = code
   }

@@ -59,7 +59,11 @@ export interface OpenOptions {
   readonly fetch?: (address: string, request: RequestInit) => Promise<Response>
 }
 
-/** Opens a client. `open` rejects with a `PsephosError`. */
+/**
+ * Opens a client. `open` rejects with a `PsephosError`. If a call of `open` or of a method has a wrong
+ * argument, its error names that argument, and can be a `TypeError`. If the call works anyway, `onWarning` or
+ * else the console gets the message.
+ */
 export interface Opener<T> {
   readonly open: (options: OpenOptions) => Promise<T>
 }

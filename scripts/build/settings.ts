@@ -25,7 +25,7 @@ export const LIBRARY_ENTRIES = {
   ledger: 'core/ledger/public.ts',
   consensus: 'consensus/public.ts',
   client: 'client/programs.ts',
-  'client (browser)': 'client/pages.ts',
+  'client (browser)': 'client/browsers.ts',
   office: 'apps/office/library/office.ts',
 } as const
 

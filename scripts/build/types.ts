@@ -1,6 +1,7 @@
 /**
  * Writes the library's type declarations into `dist/library/types/`. Also copies the declarations that they
- * import from other packages, because installing psephos does not install those packages.
+ * import from other packages, because installing psephos does not install those packages. The client and the
+ * office get only the declarations that they reach, so they need no types of a package or of Node.js.
  */
 import { execFile } from 'node:child_process'
 import { existsSync, readFileSync } from 'node:fs'
@@ -9,9 +10,13 @@ import { isBuiltin } from 'node:module'
 import { tmpdir } from 'node:os'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { promisify } from 'node:util'
+import { reachedDeclarations } from './plain-types.ts'
 import { LIBRARY_ENTRIES, ROOT } from './settings.ts'
 
-const ENTRIES = Object.values(LIBRARY_ENTRIES).map((file) => file.replace(/\.ts$/, '.d.ts'))
+const DECLARED = Object.values(LIBRARY_ENTRIES).map((file) => file.replace(/\.ts$/, '.d.ts'))
+/** Matches the files that only the client and the office have. */
+const PLAIN = /^(?:client|apps)[/\\]/
+const ENTRIES = DECLARED.filter((file) => !PLAIN.test(file))
 const TARGET = join(ROOT, 'dist/library/types')
 /**
  * The folder for the dependencies' types. It is not named `node_modules`, because npm leaves such folders out
@@ -26,6 +31,7 @@ export async function buildTypes(): Promise<readonly string[]> {
   const compiled = await mkdtemp(join(tmpdir(), 'psephos-types-'))
   try {
     await compile(compiled)
+    await writePlainTypes(compiled)
     /** Maps each file to be written to the file that it is copied from. */
     const files = new Map(ENTRIES.map((entry) => [join(TARGET, entry), join(compiled, entry)]))
     // The loop also visits the entries that it adds to the map.
@@ -47,6 +53,25 @@ export async function buildTypes(): Promise<readonly string[]> {
       .map((path) => relative(ROOT, path))
   } finally {
     await rm(compiled, { recursive: true, force: true })
+  }
+}
+
+/** Writes the types of the client and the office. The other entries need whole files, so the parts go to `plain/`. */
+async function writePlainTypes(compiled: string): Promise<void> {
+  const targetOf = (source: string): string => {
+    const path = relative(compiled, source)
+    return join(TARGET, PLAIN.test(path) ? '' : 'plain', path)
+  }
+  const entries = DECLARED.filter((file) => PLAIN.test(file)).map((file) => join(compiled, file))
+  for (const [source, text] of reachedDeclarations(entries)) {
+    const target = targetOf(source)
+    await mkdir(dirname(target), { recursive: true })
+    await writeFile(
+      target,
+      withImports(text, (specifier) =>
+        relativeImport(target, targetOf(declarationsOf(specifier, source, compiled)!)),
+      ),
+    )
   }
 }
 

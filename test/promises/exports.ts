@@ -8,7 +8,7 @@ export const ADDED: Readonly<Record<LibraryEntry, readonly string[]>> = {
   election: [],
   ledger: [],
   consensus: [],
-  office: [],
+  office: ['DraftFields', 'OfficeErrorCode'],
   client: ['joinReceipts', 'splitReceipts'],
   'client (browser)': ['joinReceipts', 'splitReceipts'],
 }

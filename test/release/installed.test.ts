@@ -13,6 +13,7 @@ import { psephosJson, until } from '../e2e/processes.ts'
 import { aStartedTown, skipToClosing, skipToOpening, someOffices, type Town } from '../e2e/town.ts'
 import { withDirectoryAndClock } from '../support/basics/shifted-clock.ts'
 import { compile, install, pack, run } from '../support/releases/package.ts'
+import { ROOT } from '../support/source/source-files.ts'
 
 const EXAMPLES = ['light-client.mjs', 'live-result.mjs', 'members-election.mjs']
 const OWN_LIST = 'name,number\nAda Okafor,17\nBen Larsen,23\nCleo Marin,31\n'
@@ -30,6 +31,27 @@ const voters = Array.from({ length: 4000 }, (_, id) => ({ name: 'Member', id }))
 const { codes } = await registrar.makeCodes(draft.id, { voters, out: 'many' })
 console.log(new Set(codes.map((one) => one.credential)).size)
 await Promise.all([administrator.close(), registrar.close()])
+`
+
+/** Each `@ts-expect-error` fails unless the compiler refuses the next line. */
+const TYPED = `
+import { type Election, type PsephosErrorCode, Voter } from 'psephos/client'
+import { type Administrator, type DraftFields, OfficeError, type OfficeErrorCode } from 'psephos/office'
+declare const [administrator, { opensAt, closesAt }, loose, text]: [Administrator, Election, object, string]
+const questions = [{ question: 'Who?', answers: ['Ada', 'Ben'], min: 1, max: 1 }]
+const draft = { name: 'Chair', opensAt, closesAt, questions, exchange: { reserve: { opensAt: new Date() } } }
+for (const one of [draft satisfies DraftFields, loose]) await administrator.planDraft(one)
+await administrator.planDraft({ nmae: 1 })
+// @ts-expect-error
+export const misspelt: DraftFields = { nmae: 1 }
+// @ts-expect-error
+export const misspeltOption: DraftFields = { ...draft, relaese: true }
+// @ts-expect-error
+export const unknown: OfficeErrorCode = 'plan-chnaged'
+export const known: readonly OfficeErrorCode[] = ['plan-changed', 'no-peer' satisfies PsephosErrorCode]
+export const isOwn: boolean = new OfficeError(text, text).code === 'own-code'
+// @ts-expect-error
+await Voter.open({ genesisFile: text })
 `
 
 describe('the installed package', () => {
@@ -86,6 +108,22 @@ describe('the installed package', () => {
   it('has types with which the examples compile under --strict', () =>
     compile(project, '--checkJs', '--noEmit', ...EXAMPLES))
 
+  it("has types for the client and the office that need neither another package's nor those of Node.js", async () => {
+    await writeFile(join(project, 'typed.ts'), TYPED)
+    const options = ['--strict', '--target', 'es2023', '--module', 'nodenext', '--types', '', '--noEmit']
+    const compiler = join(ROOT, 'node_modules/typescript/bin/tsc')
+    const loaded = await run(
+      project,
+      process.execPath,
+      compiler,
+      ...options,
+      '--listFiles',
+      'typed.ts',
+    ).catch((error) => assert.fail(`${error.stdout}`))
+    assert.match(loaded, /client\/programs\.d\.ts/)
+    assert.doesNotMatch(loaded, /types\/packages\/|@types/)
+  })
+
   it('runs the examples through a whole election, a kill after each step and a restart of all nodes', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
       const offices = await someOffices(directory, 3)
@@ -139,10 +177,14 @@ describe('the installed package', () => {
         assert.match(await start('members-election.mjs', ...keys).ends(), /status: declared/)
         assert.equal((await town.client.elections()).elections.length, 1)
         const { acts } = await town.client.records(id)
-        const [{ name } = assert.fail()] = acts.flatMap(({ kind, by }) => (kind === 'roll' && by) || [])
+        const [{ publicKey } = assert.fail()] = acts.flatMap(
+          ({ kind, by }) => (kind === 'rollChunk' && by) || [],
+        )
         assert.deepEqual(
-          acts.filter(({ by }) => by?.name === name).map(({ kind, request }) => request?.kind ?? kind),
-          ['roll', 'rollSignature', 'release', 'declare'],
+          acts
+            .filter(({ by }) => by?.publicKey === publicKey)
+            .map(({ kind, request }) => request?.kind ?? kind),
+          ['rollChunk', 'rollSignature', 'release', 'declare'],
         )
         assert.match(await paper.ends(), /FINAL: .*The motion is carried.*\n +Yes: 2\n +No: 1\n$/)
 

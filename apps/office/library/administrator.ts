@@ -17,16 +17,19 @@ import {
 } from '../plans/drafts/publish.ts'
 import { loadDraftFiles } from '../reading/drafts/appearance/load.ts'
 import { timeZoneOf } from '../reading/drafts/draft-file.ts'
+import { isFields } from '../reading/drafts/rules.ts'
 import { readStructured } from '../reading/tables/structured.ts'
 import type { VoterList } from '../reading/voters/voter-list.ts'
 import { warnOfWeights } from '../register/codes/roll.ts'
 import { withFindings } from '../register/rolls/findings.ts'
 import { allot, requireAllotment } from '../register/rolls/series/allot.ts'
-import type { Administrator, OfficeOptions } from './api.ts'
-import { checked } from './arguments.ts'
+import type { OfficeOptions } from './api.ts'
+import { checked, TIME } from './arguments.ts'
+import type { Administrator } from './drafts.ts'
 import { offer, openOfficer } from './officer.ts'
 import { listOf } from './voters.ts'
 
+const TIMES = ['opensAt', 'closesAt', 'earliestClosing', 'latestClosing']
 const DRAFTING = z.strictObject({ voters: z.unknown().optional(), directory: z.string().default('.') })
 
 export async function openAdministrator(options: OfficeOptions): Promise<Administrator> {
@@ -78,9 +81,20 @@ export async function openAdministrator(options: OfficeOptions): Promise<Adminis
 
 /** Reads the fields as those of a file, so that numbers, dates and texts mean the same in both. */
 function asInFile(draft: object): unknown {
-  const fields = checked('draft', z.looseObject({}), draft)
+  const fields = withTimeTexts('draft', checked('draft', z.looseObject({}), draft))
   const text = JSON.stringify(fields, (_, value) => (typeof value === 'bigint' ? `${value}` : value))
   return ofFile('the draft', readStructured(utf8(text)))
+}
+
+/** Writes the times that are given in milliseconds as texts. */
+function withTimeTexts(path: string, fields: object): object {
+  const entries = Object.entries(fields).map(([name, value]) => {
+    const isTime = TIMES.includes(name) && (typeof value === 'number' || value instanceof Date)
+    if (isTime) return [name, checked(`${path}.${name}`, TIME, value)]
+    const hasTimes = (name === 'exchange' || name === 'reserve') && isFields(value)
+    return [name, hasTimes ? withTimeTexts(`${path}.${name}`, value) : value]
+  })
+  return Object.fromEntries(entries)
 }
 
 /** Finds a plan's elections on the chain. Under the same id, an earlier run has counted `+2m` from its own start. */

@@ -118,26 +118,6 @@ export interface RollFiles {
   readonly register?: string
 }
 
-/** An administrator's open key and connection. The methods fail with an `OfficeError`. */
-export interface Administrator {
-  /**
-   * Plans to publish an election, a poll or several ballot papers, like `psephos election draft`. `draft` has
-   * the fields of a draft file. Times such as `+1h` count from this call. With `voters`, the plan also checks
-   * their weights and ballot papers. Paths of pictures count from `directory`, by default the working
-   * directory.
-   *
-   * The same draft has the same `id`. Without a `uuid`, the id follows from the content, with its times and
-   * officers. With a `uuid`, times such as `+1h` count from the call that first published it, and other
-   * content fails with `election-exists`.
-   */
-  planDraft(
-    draft: object,
-    options?: { readonly voters?: readonly VoterRecord[]; readonly directory?: string },
-  ): Promise<Plan & { readonly id: string }>
-  /** Disconnects from all peers. */
-  close(): Promise<void>
-}
-
 /**
  * A registrar's open key and connection. The methods fail with an `OfficeError`. An `id` is that of an
  * election, a poll or a series. Only codes and rolls are made for each electorate of a poll separately. A
@@ -190,7 +170,11 @@ export interface Registrar {
    * `close` plans a release, unless it repeats your own closing. After the count, `cancel` voids a result that
    * depends on uncertain ballots.
    */
-  planChange(id: string, change: Change, options?: { readonly reason?: string }): Promise<RequestPlan>
+  planChange(
+    id: string,
+    change: Change | { readonly kind: 'move'; readonly to: number },
+    options?: { readonly reason?: string },
+  ): Promise<RequestPlan>
   /** Plans to let the count of a closed election begin, like `psephos election release`. */
   planRelease(id: string, options?: { readonly reason?: string }): Promise<RequestPlan>
   /**

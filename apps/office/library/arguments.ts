@@ -2,10 +2,28 @@
 import * as z from 'zod'
 import { usageError } from '../error.ts'
 
+const NO_TIME = 'give a text, a valid Date, or whole milliseconds since 1970'
+
+/** A time, as the text that a draft file would have. */
+export const TIME: z.ZodType<string> = z.union(
+  [
+    z.string(),
+    z
+      .union([z.date(), z.int().transform((ms) => new Date(ms))])
+      .pipe(z.date(NO_TIME))
+      .transform((date) => date.toISOString()),
+  ],
+  NO_TIME,
+)
+
 /** Returns a copy of an argument. Fails with `usage` unless it fits the schema. */
 export function checked<T>(name: string, schema: z.ZodType<T>, value: unknown): T {
   const read = schema.safeParse(value)
   if (read.success) return read.data
-  const { path, message } = read.error.issues[0]!
-  throw usageError(`correct ${z.core.toDotPath([name, ...path])}: ${message}`)
+  // A misspelt option explains why another one is missing.
+  const { issues } = read.error
+  const { path, message, code } = issues.find((one) => one.code === 'unrecognized_keys') ?? issues[0]!
+  const isOption = code === 'unrecognized_keys' && path.length === 0 && schema instanceof z.ZodObject
+  const known = isOption ? `; known are ${Object.keys(schema.shape).join(', ')}` : ''
+  throw usageError(`correct ${z.core.toDotPath([...name.split('.'), ...path])}: ${message}${known}`)
 }

@@ -4,9 +4,10 @@
  */
 import { openAdministrator } from './administrator.ts'
 import type * as api from './api.ts'
+import type * as drafts from './drafts.ts'
 import { openRegistrar } from './registrar.ts'
 
-export { OfficeError } from '../error.ts'
+export { OfficeError, type OfficeErrorCode } from '../error.ts'
 export type {
   Change,
   OfficeOptions,
@@ -16,9 +17,10 @@ export type {
   RollFiles,
   VoterRecord,
 } from './api.ts'
+export type { DraftFields } from './drafts.ts'
 
 /** An administrator, who drafts elections. */
-export type Administrator = api.Administrator
+export type Administrator = drafts.Administrator
 /** Opens an administrator's key, and checks that the network knows it. */
 export const Administrator: { open(options: api.OfficeOptions): Promise<Administrator> } = {
   open: openAdministrator,

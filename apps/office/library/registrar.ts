@@ -20,7 +20,7 @@ import type { CosigningPlan } from '../plans/requests/cosign.ts'
 import { earlierClosing, earlierOutcomes, historyOf } from '../plans/requests/earlier.ts'
 import { type AnyStatus, outcomeOf, waitingActs } from '../reading/chain/standing.ts'
 import type { OfficeOptions, Registrar, RequestPlan } from './api.ts'
-import { checked } from './arguments.ts'
+import { checked, TIME } from './arguments.ts'
 import { type Officer, offer, openOfficer } from './officer.ts'
 import { codeMaker, rollPlanner } from './rolls.ts'
 
@@ -31,7 +31,6 @@ const DECLARING = REASON.extend({
   leaveTie: z.boolean().optional(),
   acceptDifference: z.boolean().optional(),
 })
-const TIME = z.union([z.string(), z.date().transform((date) => date.toISOString())], 'give a Date or a text')
 const CHANGE = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.enum(['cancel', 'close']) }),
   z.strictObject({ kind: z.literal('move'), to: TIME }),

@@ -408,11 +408,12 @@ describe('psephos/office', () => {
 
   it('does not release the count when a closing is repeated, and repeats a release', () => {
     const { chain, uuid } = aVotedElection({ release: true, closing: { ...RANGE, reopenMs: 0 } }, [2, 1])
+    b.extend(chain, [], RANGE.earliest)
     return inOffice(async ({ first, second }) => {
       const close = async (one: Registrar) =>
         (await one.planChange(uuid, { kind: 'close' }, { reason: 'All have voted' })).sign()
       for (const one of [first, second, first, second]) await close(one)
-      b.extend(chain, [])
+      b.extend(chain, [], Date.now() + 2000)
       await close(first)
       assert.deepEqual([statusOf(b.recordOf(chain, uuid)), await first.requests(uuid)], ['closed', []])
       const release = await first.planRelease(uuid)
@@ -424,6 +425,19 @@ describe('psephos/office', () => {
       assert.deepEqual([(await release.sign()).isMade, (await cosign()).isMade], [true, true])
     }, chain)
   })
+
+  it('takes times in milliseconds, and names a wrong time or option', () =>
+    inOffice(async ({ administrator, publish, chain }) => {
+      const [opensAt, closesAt] = [Date.now() + 3_600_001, Date.now() + 7_200_001]
+      const id = await publish({ ...DRAFT, opensAt, closesAt, latestClosing: closesAt + 1000 })
+      assert.equal(closingOf(b.recordOf(chain, id)), closesAt)
+      for (const wrong of [Number.NaN, 9e15, new Date('never')])
+        await assert.rejects(administrator.planDraft({ ...DRAFT, exchange: { opensAt: wrong } }), {
+          code: 'usage',
+          message: /draft\.exchange\.opensAt: give a text, a valid Date/,
+        })
+      await assert.rejects(Registrar.open({ genesis: 'x' } as never), /"genesis"; known are genesisFile/)
+    }))
 
   it('has one class for the errors of all layers', () =>
     inOffice(async ({ first, path, peer }) => {

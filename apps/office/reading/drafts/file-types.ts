@@ -333,7 +333,7 @@ interface BeleniosQuestion
 }
 
 /** The file of one poll over several rolls, for `psephos election draft`. */
-interface PollFile extends Omit<ElectionFile, 'uuid' | 'corrects'> {
+export interface PollFile extends Omit<ElectionFile, 'uuid' | 'corrects'> {
   /**
    * Each electorate gets an election with its own roll, key and result. Rules, `quorum` and `eligible` apply
    * to their sum.
@@ -349,7 +349,8 @@ export interface Electorate extends Offices {
 }
 
 /** The file of several ballot papers with one voting code, for `psephos election draft`. */
-interface PapersFile extends Omit<ElectionFile, 'uuid' | 'corrects' | 'questions' | 'eligible' | 'exchange'> {
+export interface PapersFile
+  extends Omit<ElectionFile, 'uuid' | 'corrects' | 'questions' | 'eligible' | 'exchange'> {
   /** The ballot papers. Each is an election of its own. @minItems 2 */
   readonly papers: readonly BallotPaper[]
   /** Any value. It gives new uuids to a file that was drafted before. */

@@ -1,0 +1,37 @@
+/** The types of `psephos/office` for drafts. They follow those from which the schema of draft files is made. */
+import type { ElectionFile, PapersFile, PollFile } from '../reading/drafts/file-types.ts'
+import type { Plan, VoterRecord } from './api.ts'
+
+/**
+ * The fields of a draft file. A time can also be a `Date`, or milliseconds since 1970 as in an `Election`.
+ * Write `satisfies DraftFields` after a draft, and the compiler finds misspelt and missing fields.
+ */
+export type DraftFields = WithTimes<ElectionFile | PollFile | PapersFile>
+
+type WithTimes<Fields> = {
+  readonly [Name in keyof Fields]: Name extends 'opensAt' | 'closesAt' | 'earliestClosing' | 'latestClosing'
+    ? string | number | Date
+    : Name extends 'exchange' | 'reserve'
+      ? WithTimes<Fields[Name]>
+      : Fields[Name]
+}
+
+/** An administrator's open key and connection. The methods fail with an `OfficeError`. */
+export interface Administrator {
+  /**
+   * Plans to publish an election, a poll or several ballot papers, like `psephos election draft`. `draft` has
+   * the fields of a draft file. Times such as `+1h` count from this call. With `voters`, the plan also checks
+   * their weights and ballot papers. Paths of pictures count from `directory`, by default the working
+   * directory.
+   *
+   * The same draft has the same `id`. Without a `uuid`, the id follows from the content, with its times and
+   * officers. With a `uuid`, times such as `+1h` count from the call that first published it, and other
+   * content fails with `election-exists`.
+   */
+  planDraft(
+    draft: DraftFields | object,
+    options?: { readonly voters?: readonly VoterRecord[]; readonly directory?: string },
+  ): Promise<Plan & { readonly id: string }>
+  /** Disconnects from all peers. */
+  close(): Promise<void>
+}

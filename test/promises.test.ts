@@ -97,7 +97,7 @@ describe('the entries of the package', () => {
 describe('what people wrote for 30508cf, or its pages kept', () => {
   const fileOf = (name: string): string => join(import.meta.dirname, 'promises', `30508cf-${name}.yaml`)
 
-  it('is read: every setting of a node, of its pages and of an enrolment desk', async () => {
+  it('is read: every setting of a node, of its pages and of an enrolment server', async () => {
     assert.deepEqual(checkSettings(readFileSync(fileOf('node'))).faults, [])
     assert.equal((await readSettings(fileOf('enrolment'))).contact, 'Town hall')
   })
@@ -118,7 +118,7 @@ describe('what people wrote for 30508cf, or its pages kept', () => {
 describe('what people wrote for 48e3addb', () => {
   const fileOf = (name: string): string => join(import.meta.dirname, 'promises', `48e3addb-${name}.yaml`)
 
-  it('is read: the new settings of the pages and of an enrolment desk', async () => {
+  it('is read: the new settings of the pages and of an enrolment server', async () => {
     assert.deepEqual(checkSettings(readFileSync(fileOf('node'))).faults, [])
     assert.equal((await readSettings(fileOf('enrolment'))).provider.acceptsSessions, true)
   })
@@ -130,7 +130,7 @@ describe('what people wrote for 48e3addb', () => {
 })
 
 describe('what people wrote for ea5e889f9', () => {
-  it('is read: the new settings of an enrolment desk', async () => {
+  it('is read: the new settings of an enrolment server', async () => {
     const { provider } = await readSettings(join(import.meta.dirname, 'promises', 'ea5e889f9-enrolment.yaml'))
     assert.equal(provider.assignsNames, true)
   })

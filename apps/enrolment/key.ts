@@ -62,11 +62,11 @@ export async function createEnrolmentKey(
     throw new OfficeError(
       'unknown-registrar',
       `this key belongs to no registrar of election ${election}; ` +
-        'voters would refuse the receipts of its desk',
+        'voters would refuse the receipts of its enrolment server',
     )
   const until = wanted ?? draft.opensAt
   if (until <= Date.now())
-    throw usageError('--until: the time is over; a desk needs its key at least until the end of enrolment')
+    throw usageError('--until: the time is over; a server needs its key at least until the end of enrolment')
   const network = toHex(trust.networkId)
   const privateKey = systemRandom(PRIVATE_KEY_BYTES)
   const key = { publicKey: toHex(publicKeyOf(privateKey)), registrar, until }
@@ -115,7 +115,7 @@ export function parseEnrolmentKey(
 ): EnrolmentSigner {
   const read = FILE.safeParse(fromJson(bytes))
   const wrong = (detail: string): OfficeError => new OfficeError('desk-key-invalid', `${path} ${detail}`)
-  if (!read.success) throw wrong('is no key of a desk: make one with psephos enrolment key')
+  if (!read.success) throw wrong('is no key of an enrolment server: make one with psephos enrolment key')
   const { network: ofNetwork, election: ofElection, kind: _, privateKey: secret, ...key } = read.data
   if (ofNetwork !== network || ofElection !== election)
     throw wrong(`is for election ${ofElection}: make one for ${election} with psephos enrolment key`)

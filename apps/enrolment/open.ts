@@ -166,7 +166,7 @@ export function registrarOf({ registrars }: ElectionFacts, key: EnrolmentSigner)
   if (name !== undefined) return name
   throw new OfficeError(
     'unknown-registrar',
-    'the key of this desk was signed by no registrar of the election',
+    'the key of this server was signed by no registrar of the election',
   )
 }
 
@@ -184,7 +184,7 @@ async function factsFor(
     const facts = await ask().catch((error: unknown) => {
       const isOver = isFailure(error, 'election-cancelled') || isFailure(error, 'election-abandoned')
       if (kept === undefined || isOver) throw error
-      logger.warn('no node of the network answers; the desk opens with what it knew before')
+      logger.warn('no node of the network answers; the server opens with what it knew before')
       return kept
     })
     if (facts !== undefined) {

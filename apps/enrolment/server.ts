@@ -92,7 +92,7 @@ export async function startServer(
     const { code } = error as NodeJS.ErrnoException
     throw new OfficeError(
       'address-invalid',
-      `the desk cannot listen on ${listen.host}:${listen.port} (${code}): set another listen`,
+      `the server cannot listen on ${listen.host}:${listen.port} (${code}): set another listen`,
       error,
     )
   }
@@ -136,7 +136,7 @@ function defineAddresses(
     if (Date.now() - count.failedAt > FAILURE_LOG_MS)
       logger.error('requests fail', { error: error.name, code: (error as NodeJS.ErrnoException).code })
     count.failedAt = Date.now()
-    return refuse(reply, new RefusedEntry('busy', 'the desk cannot store this now; try again later'))
+    return refuse(reply, new RefusedEntry('busy', 'the server cannot store this now; try again later'))
   })
   app.options('*', (_request, reply) =>
     reply
@@ -151,7 +151,7 @@ function defineAddresses(
   app.get('/', (_request, reply) => {
     const { registrar, provider } = enrolment.notice
     const text =
-      `This is an enrolment desk of ${registrar}. Voters log in with ${provider} on the voters' page ` +
+      `This is an enrolment server of ${registrar}. Voters log in with ${provider} on the voters' page ` +
       `of their election.\n`
     return reply.type('text/plain; charset=utf-8').send(text)
   })
@@ -160,7 +160,7 @@ function defineAddresses(
     const { nonce = '', return: to = '', by } = request.query as Readonly<Record<string, unknown>>
     const returnTo = enrolment.returnAddress(String(to))
     if (returnTo === undefined)
-      throw new RefusedEntry('malformed', 'a log-in returns to a page that the settings of this desk name')
+      throw new RefusedEntry('malformed', 'a log-in returns to a page that the settings of this server name')
     const address = await enrolment
       .logIn(String(nonce), returnTo, by === 'reference')
       .catch((error: unknown) => {
@@ -221,7 +221,7 @@ async function readJson(body: Readable, isForm: boolean, take: (bytes: number) =
       if (end > maxBytes) throw new RefusedEntry('malformed', 'the request is malformed or too long')
       if (end > bytes.length) bytes = Buffer.concat([bytes], Math.min(2 * end, maxBytes))
       if (end > SMALL_REQUEST_BYTES && bytes.length > taken) {
-        if (!take(bytes.length - taken)) throw new RefusedEntry('busy', 'the desk is busy; try again later')
+        if (!take(bytes.length - taken)) throw new RefusedEntry('busy', 'the server is busy; try again later')
         taken = bytes.length
       }
       length += part.copy(bytes, length)
@@ -246,9 +246,9 @@ async function keepCertificate(
     '.',
     { certificate, key, address },
     {
-      expiring: (expires) => logger.warn('the certificate of the desk expires soon', { expires }),
+      expiring: (expires) => logger.warn('the certificate of the server expires soon', { expires }),
       refused: ({ detail }) => logger.error('the new certificate cannot be used', { reason: detail }),
-      renewed: (expires) => logger.info('the desk has a new certificate', { expires }),
+      renewed: (expires) => logger.info('the server has a new certificate', { expires }),
     },
   )
   if (!kept.ok) throw new OfficeError('settings-invalid', kept.error.detail)

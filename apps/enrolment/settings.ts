@@ -54,13 +54,13 @@ export const ENROLMENT_SETTINGS = z.strictObject({
   listen: TEXT.refine(
     (text) => parseHttpListen(text) !== undefined,
     'expected HOST:PORT, like 127.0.0.1:9800',
-  ).describe('Where the desk listens, as HOST:PORT.'),
+  ).describe('Where the server listens, as HOST:PORT.'),
   metrics: TEXT.refine(
     (text) => parseHttpListen(text)?.isLoopback === true,
     'expected a port of this machine, like 127.0.0.1:9810',
   )
     .exactOptional()
-    .describe('Where the desk serves its metrics, as HOST:PORT on loopback.'),
+    .describe('Where the server serves its metrics, as HOST:PORT on loopback.'),
   address: ADDRESS.describe('The address that voters use.'),
   certificate: TEXT.exactOptional().describe(
     'A file with the certificate. Without it, a proxy must provide TLS.',
@@ -75,21 +75,21 @@ export const ENROLMENT_SETTINGS = z.strictObject({
       kind: z.enum(KINDS).exactOptional().describe('Sets the defaults that this kind of provider needs.'),
       issuer: ISSUER.describe('The address by which the provider names itself in its tokens.'),
       name: TEXT.describe('The name of the log-in that voters see.'),
-      clientId: TEXT.describe("This desk's client id at the provider."),
+      clientId: TEXT.describe("This server's client id at the provider."),
       secretFile: TEXT.exactOptional().describe(
         'A file with the client secret. For `private_key_jwt`, it has a private key in PEM, RSA or P-256.',
       ),
       authentication: z
         .enum(AUTHENTICATIONS)
         .exactOptional()
-        .describe('How the desk proves its identity. Without it, by `client_secret_basic` if offered.'),
+        .describe('How the server proves its identity. Without it, by `client_secret_basic` if offered.'),
       keyId: TEXT.exactOptional().describe("The provider's name (`kid`) for the private key."),
       omit: z
         .array(z.enum(OMISSIONS))
         .max(OMISSIONS.length)
         .exactOptional()
         .describe(
-          'Parameters to leave out. Without `max_age`, the desk asks for a new log-in with ' +
+          'Parameters to leave out. Without `max_age`, the server asks for a new log-in with ' +
             '`prompt=login`. Omit `pkce` only if the provider refuses it: a thief of an unused code ' +
             "and its nonce can then read the person's claims.",
         ),
@@ -105,7 +105,7 @@ export const ENROLMENT_SETTINGS = z.strictObject({
         .exactOptional()
         .describe(
           "Takes the claims from the provider's userinfo address, and keeps the answer as evidence. " +
-            'It must be signed, with `iss`, `aud`, `sub` and `iat`. Set it at all desks.',
+            'It must be signed, with `iss`, `aud`, `sub` and `iat`. Set it at all servers.',
         ),
       acceptsSessions: z
         .boolean()
@@ -124,14 +124,14 @@ export const ENROLMENT_SETTINGS = z.strictObject({
   desks: z
     .array(
       z.strictObject({
-        address: ADDRESS.describe('The address of that desk.'),
+        address: ADDRESS.describe('The address of that server.'),
         clientId: TEXT.describe('Its client id at the provider.'),
       }),
     )
     .max(64)
     .default([])
     .describe(
-      'All other desks. A log-in at one counts at each, so all desks need the same dates, ' +
+      'All other servers. A log-in at one counts at each, so all servers need the same dates, ' +
         'provider, `person` and client ids.',
     ),
   voters: z

@@ -85,7 +85,7 @@ export async function startEnrolmentServer(
   const people = new People(options.voters, terms.person, terms.assignsAddresses)
   const book = await openBook(database, people, terms, logger)
   const imposture = impostureOf(idp, Object.keys(terms.person))
-  // The desk cannot see whether the provider has locked the names, so it still starts.
+  // The server cannot see whether the provider has locked the names, so it still starts.
   if (imposture !== undefined) logger.warn('users may choose their names', { reason: imposture })
   const provider = new Provider({
     ...idp,
@@ -159,7 +159,7 @@ export async function startEnrolmentServer(
   const watch =
     cancellation &&
     untilCancelled(cancellation, watching.signal, logger).then((is) => is && enrolment.cancel())
-  logger.info('the enrolment desk is open', { enrolled: book.enrolled, eligible: people.all.length })
+  logger.info('the enrolment server is open', { enrolled: book.enrolled, eligible: people.all.length })
   return {
     address,
     port: server.port,
@@ -170,7 +170,7 @@ export async function startEnrolmentServer(
       watching.abort()
       await server.stop()
       await Promise.all([stopAll(), watch])
-      logger.info('the enrolment desk is closed')
+      logger.info('the enrolment server is closed')
     },
   }
 }
@@ -193,7 +193,7 @@ async function openBook(database: Database, people: People, terms: Terms, logger
       entries: unverified,
       reason:
         'their tokens do not say that the e-mail address is verified; ' +
-        'if people cannot choose their addresses, set provider.assignsAddresses: true at all desks',
+        'if people cannot choose their addresses, set provider.assignsAddresses: true at all servers',
     })
   if (unfit > 0)
     logger.error('stored entries will not get on the roll with these settings', {

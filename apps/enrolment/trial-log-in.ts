@@ -47,7 +47,7 @@ export async function tryLogIn(
     const token = await provider.token(back, request)
     const [claims, userinfo] = unverifiedParts(token)
     const person = await judge(token, request.nonce, new ProviderKeys(await provider.keys()), settings, files)
-    if (!person.ok) return { ...failed(`a desk would refuse it: ${person.error.detail}`), claims, userinfo }
+    if (!person.ok) return { ...failed(`a server would refuse it: ${person.error.detail}`), claims, userinfo }
     const { name } = person.value
     const text = `it fits "${name}" (votes: ${ownVotes(person.value)}). This trial has enrolled no one`
     return { verdict: { about: 'log-in', result: 'ok', text }, claims, userinfo }

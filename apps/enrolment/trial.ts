@@ -128,7 +128,7 @@ async function tryNetwork(
   const { election, closesAt } = settings
   const facts = await askNetwork(settings, files, reporter, ({ client }) => readFacts(client, election))
   if (facts === undefined)
-    return [warning('the trustees are still making the keys of the exchange; the desk waits for them')]
+    return [warning('the trustees are still making the keys of the exchange; the server waits for them')]
   const { electionName, exchanges, opensAt } = facts
   const exchangesHide = exchanges.length === 1 ? 'exchange hides' : `${exchanges.length} exchanges hide`
   const hiding =
@@ -136,7 +136,7 @@ async function tryNetwork(
       ? 'It has no exchange, so registrars can see who voted'
       : `Its ${exchangesHide} who voted`
   return [
-    fine(`"${electionName}"; this desk belongs to ${registrarOf(facts, files.key)}. ${hiding}`),
+    fine(`"${electionName}"; this server belongs to ${registrarOf(facts, files.key)}. ${hiding}`),
     ...(closesAt < opensAt
       ? []
       : [problem('enrolment ends after the election has opened: set an earlier closes')]),
@@ -180,13 +180,13 @@ async function tryProvider(
   return [
     fine(
       `${issuer} answers (keys: ${known.keys}). ` +
-        `It must know this desk as "${clientId}", with the address ${redirect}`,
+        `It must know this server as "${clientId}", with the address ${redirect}`,
     ),
     ...refusals,
     ...(imposture === undefined ? [] : [warning(imposture)]),
     ...(provider.acceptsSessions === true ? [warning(`acceptsSessions is set, so ${SESSIONS_RISK}`)] : []),
     ...(claims.includes('sub') && (known.isPairwise || provider.kind === 'digital-authentication-app')
-      ? [warning('the provider can give each desk another sub for a person; try --log-in at every desk')]
+      ? [warning('the provider can give each server another sub for a person; try --log-in at every server')]
       : []),
     ...(unknown.length === 0
       ? []
@@ -230,7 +230,8 @@ async function tryMail(
   const connection = await MailConnection.open(messages.server, messages.password)
   connection.close()
   const { host, user } = messages.server
-  const signIn = user === '' ? 'The desk does not sign in' : `The desk signs in as ${user}`
+  const signIn =
+    user === '' ? 'The enrolment server does not sign in' : `The enrolment server signs in as ${user}`
   return [
     fine(`${host} answers. ${signIn}. No e-mail was sent, so see whether the first confirmation arrives`),
     ...(user === '' && password !== undefined
@@ -258,7 +259,7 @@ async function tryOtherServers(
         })
         const notice = (await answer.json()) as Partial<DeskNotice>
         if (notice.election !== election || notice.network !== network)
-          return problem(`${address} is a desk of another election`)
+          return problem(`${address} is a server of another election`)
         return fine(`${address} answers: ${notice.registrar}`)
       } catch {
         return warning(`${address} does not answer yet`)

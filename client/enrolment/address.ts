@@ -15,7 +15,7 @@ export function deskAddress(address: string): string {
   if (found !== undefined && (found.startsWith('https://') || LOOPBACK.test(found))) return found
   throw new PsephosError(
     'desk-failed',
-    `"${address.slice(0, 200)}" is not the address of an enrolment desk, which begins with https://`,
+    `"${address.slice(0, 200)}" is not the address of an enrolment server, which begins with https://`,
   )
 }
 

@@ -32,11 +32,11 @@ export async function readDesk(address: string, network: string): Promise<DeskNo
   const { json, status, isOk } = await ask(desk, 'enrolment.json')
   const notice = isOk ? parseNotice(json) : undefined
   if (notice === undefined)
-    throw failed(desk, `no enrolment desk answers there, but something else (status ${status})`)
+    throw failed(desk, `no enrolment server answers there, but something else (status ${status})`)
   if (notice.version !== 1)
-    throw failed(desk, `it is a desk of version ${notice.version}, which this release does not know`)
+    throw failed(desk, `it is a server of version ${notice.version}, which this release does not know`)
   if (notice.network !== network)
-    throw failed(desk, `it is a desk of network ${notice.network}, not of ${network}`)
+    throw failed(desk, `it is a server of network ${notice.network}, not of ${network}`)
   return notice
 }
 
@@ -157,5 +157,5 @@ async function answerIn(response: Response): Promise<unknown> {
 }
 
 function failed(desk: string, reason: string, cause?: unknown): PsephosError {
-  return new PsephosError('desk-failed', `enrolment desk ${desk}: ${reason}`, cause)
+  return new PsephosError('desk-failed', `enrolment server ${desk}: ${reason}`, cause)
 }

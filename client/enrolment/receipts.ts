@@ -60,10 +60,10 @@ export function receiptProblem(
   { network, election, ...entry }: ReceiptFacts,
 ): string | undefined {
   if (tickets !== ticketsHash(entry.tickets)) return 'it is for other tickets'
-  if (!entry.registrars.includes(key.registrar)) return 'its desk belongs to no registrar of this election'
+  if (!entry.registrars.includes(key.registrar)) return 'its server belongs to no registrar of this election'
   if (!isSigned(deskKeyBytes(network, election, key), key.signature, key.registrar))
-    return 'no registrar has signed the key of its desk'
-  if (time > key.until) return 'the key of its desk had expired'
+    return 'no registrar has signed the key of its server'
+  if (time > key.until) return 'the key of its server had expired'
   return isSigned(receiptBytes(network, election, { tickets, time }), signature, key.publicKey)
     ? undefined
     : 'its signature is wrong'

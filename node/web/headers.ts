@@ -69,7 +69,7 @@ export function cachingOf(name: string): string {
 
 /**
  * Returns the content security policy. It allows only this site's scripts, styles and workers. It allows
- * connections only to this site and to `hosts` (other nodes and enrolment desks). It forbids `eval`, frames
+ * connections only to this site and to `hosts` (other nodes and enrolment servers). It forbids `eval`, frames
  * and forms.
  */
 function contentPolicy(

@@ -3,7 +3,7 @@
 // ---- settings -------------------------------------------------------------------------------------------------------
 /** Maximum number of other nodes that a web page may query: one for each institution of a large network. */
 export const MAX_HOSTS = 32
-/** Maximum number of enrolment desks in the settings: enough for the registrars of several elections. */
+/** Maximum number of enrolment servers in the settings: enough for the registrars of several elections. */
 export const MAX_DESKS = 32
 /** Maximum length of a setting that holds a URL, a path, or a contact detail of the election office. */
 export const MAX_TEXT_LENGTH = 256

@@ -81,7 +81,7 @@ export const PAGES_SETTINGS: z.ZodType<PagesSettings> = z.strictObject({
     .min(1)
     .max(MAX_DESKS)
     .optional()
-    .describe('Web addresses of the enrolment desks at which voters log in.'),
+    .describe('Web addresses of the enrolment servers at which voters log in.'),
   office: z
     .strictObject({
       name: TEXT.describe('The name of the office.'),

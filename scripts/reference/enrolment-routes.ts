@@ -1,7 +1,7 @@
 /**
  * Describes the routes of `apps/enrolment/server.ts`, with the types, statuses and limits of its handlers.
- * `test/unit/enrolment/openapi.test.ts` compares them with the answers of a desk. The greeting at `/` is left
- * out, because OpenAPI allows a path only once and the pages have this one.
+ * `test/unit/enrolment/openapi.test.ts` compares them with the answers of a server. The greeting at `/` is
+ * left out, because OpenAPI allows a path only once and the pages have this one.
  */
 import { STATUS } from '../../apps/enrolment/error.ts'
 import { PERSON_BURST, PERSON_PER_HOUR, REFERENCE_MS } from '../../apps/enrolment/limits.ts'
@@ -12,11 +12,10 @@ import type { Schema } from './schema-tables.ts'
 import type { TypeSchemas } from './type-schemas.ts'
 
 /** The description of the tag `Enrolment`. */
-export const ENROLMENT_TEXT: string = `An enrolment desk answers these requests below its own address. Any web
-  page may call them, and the library calls them for you. A body is JSON of any content type, or JSON in the same
-  form as a request to a node.
-  Binary values are in hexadecimal, and times are in milliseconds since 1970. A refusal is plain
-  text if \`Accept\` includes \`text/html\`.`
+export const ENROLMENT_TEXT: string = `An enrolment server answers these requests below its own address. Any
+  web page may call them, and the library calls them for you. A body is JSON of any content type, or JSON in
+  the same form as a request to a node. Binary values are in hexadecimal, and times are in milliseconds since
+  1970. A refusal is plain text if \`Accept\` includes \`text/html\`.`
 
 const MESSAGES = 'client/enrolment/messages.ts'
 const HANDLERS = 'apps/enrolment/serving/enrolment-server.ts'
@@ -38,7 +37,7 @@ const LOG_IN_QUERY = [
   ),
 ]
 
-/** Describes the routes of an enrolment desk. */
+/** Describes the routes of an enrolment server. */
 export function enrolment({ typeOf }: Compiler, schemas: TypeSchemas): readonly Paths[] {
   const schemaOf = (file: string, name: string): Schema => schemas.of(typeOf(file, name))
   const body = (file: string, name: string): object => ({
@@ -47,19 +46,23 @@ export function enrolment({ typeOf }: Compiler, schemas: TypeSchemas): readonly 
   const refusals = (statuses = Object.values(STATUS)): Operation['responses'] =>
     Object.fromEntries(statuses.map((status) => [status, refusal(status, schemaOf(MESSAGES, 'DeskRefusal'))]))
   return [
-    atDesk('/enrolment.json', "The election, the end of enrolment, and all the election's enrolment desks.", {
-      200: answer('The notice.', schemaOf(MESSAGES, 'DeskNotice')),
-    }),
+    atDesk(
+      '/enrolment.json',
+      "The election, the end of enrolment, and all the election's enrolment servers.",
+      {
+        200: answer('The notice.', schemaOf(MESSAGES, 'DeskNotice')),
+      },
+    ),
     atDesk(
       '/log-in',
-      `Redirects the browser to the identity provider. If the log-in cannot begin, the desk redirects it to an
-      allowed \`return\` address, adding \`#log-in-refused=CODE\`.`,
+      `Redirects the browser to the identity provider. If the log-in cannot begin, the server redirects it to
+      an allowed \`return\` address, adding \`#log-in-refused=CODE\`.`,
       { 303: REDIRECT, ...refusals([400, 503]) },
       { parameters: LOG_IN_QUERY },
     ),
     atDesk(
       '/logged-in',
-      `The provider sends the browser here. The desk redirects it to the \`return\` address, adding
+      `The provider sends the browser here. The server redirects it to the \`return\` address, adding
       \`#log-in-reference=NONCE.REFERENCE\`, \`#log-in=TOKEN\` or \`#log-in-refused=CODE\`.`,
       {
         200: answer('`/logged-in` ends a trial log-in of `psephos enrolment check --log-in`.', TEXT),
@@ -94,14 +97,14 @@ export function enrolment({ typeOf }: Compiler, schemas: TypeSchemas): readonly 
 }
 
 function atDesk(path: string, description: string, responses: Operation['responses'], more = {}): Paths {
-  const servers = server('https://enrol.town.example', 'The address of an enrolment desk')
+  const servers = server('https://enrol.town.example', 'The address of an enrolment server')
   return route('Enrolment', path, description, responses, { servers, ...more })
 }
 
 function refusal(status: number, schema: Schema): Answer {
   const codes = Object.entries(STATUS).flatMap(([name, its]) => (its === status ? code(name) : []))
   return {
-    description: `The desk refuses with ${codes.join(' or ')}.`,
+    description: `The server refuses with ${codes.join(' or ')}.`,
     ...(status === 503 && { headers: { 'Retry-After': HEADER } }),
     content: { 'application/json': { schema }, 'text/plain': { schema: TEXT } },
   }

@@ -1,4 +1,6 @@
-/** Generates `metrics.md` from the metrics that a node and an enrolment desk register, and from the alerts. */
+/**
+ * Generates `metrics.md` from the metrics that a node and an enrolment server register, and from the alerts.
+ */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Registry } from 'prom-client'
@@ -44,7 +46,8 @@ export async function metricsPage(): Promise<string> {
   return page(
     'Metrics and alerts',
     paragraph(`A node serves its metrics for Prometheus at \`/metrics\` if it has the [setting](settings.md)
-      \`httpListen\`, and an enrolment desk if it has \`metrics\`. They reveal nothing about single voters or connections.`),
+      \`httpListen\`, and an enrolment server if it has \`metrics\`. They reveal nothing about single
+      voters or connections.`),
     '## A node',
     ownTable(await nodeRegistry()),
     "## A node's libraries",
@@ -52,7 +55,7 @@ export async function metricsPage(): Promise<string> {
       ['metric', 'meaning', 'a bad value'],
       others.map(([name, help]) => [code(name), ...cellsOf(help)]),
     ),
-    '## An enrolment desk',
+    '## An enrolment server',
     ownTable(desk.registry),
     '## Alerts',
     paragraph(`These are the rules of [alerts.yml](../../ops/prometheus/alerts.yml). A critical alert is worth

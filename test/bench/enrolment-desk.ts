@@ -1,5 +1,5 @@
 /**
- * An enrolment desk in a process of its own, so that its time and memory can be measured. The measurement
+ * An enrolment server in a process of its own, so that its time and memory can be measured. The measurement
  * controls it by messages.
  */
 import { once } from 'node:events'
@@ -20,7 +20,7 @@ export interface DeskOrder {
   readonly evidence: string
 }
 
-/** What the desk has used until now: a core's time in milliseconds, and memory in megabytes. */
+/** What the server has used until now: a core's time in milliseconds, and memory in megabytes. */
 export interface DeskUse {
   readonly address: string
   readonly enrolled: number
@@ -38,7 +38,7 @@ const desk = await anEnrolmentDesk({
   provider: { issuer },
   voters,
   network,
-  // Most log-ins were made before the desk starts.
+  // Most log-ins were made before the server starts.
   settings: { opensAt: Date.now() - DAY_MS },
   dependencies: { database: await openLevelDatabase(database) },
 })

@@ -1,9 +1,9 @@
 /**
- * Measures an enrolment desk that has many entries: what a further one costs its processor, memory and disk,
- * how long the desk takes to start with all of them, and how fast a registrar verifies them again for the
- * roll. Devices and provider are in the process of the measurement. They put most entries into the database
- * of the desk before it starts, with tokens that take little time to sign; the desk takes the last ones over
- * HTTP. Times are those of a core, so other programs change them little.
+ * Measures an enrolment server that has many entries: what a further one costs its processor, memory and
+ * disk, how long the server takes to start with all of them, and how fast a registrar verifies them again for
+ * the roll. Devices and provider are in the process of the measurement. They put most entries into the
+ * database of the server before it starts, with tokens that take little time to sign; the server takes the
+ * last ones over HTTP. Times are those of a core, so other programs change them little.
  */
 import { fork } from 'node:child_process'
 import { generateKeyPairSync, sign } from 'node:crypto'
@@ -26,7 +26,7 @@ import { type Options, progress, type Report } from './report.ts'
 
 /** Devices that make or hand in entries at the same time. */
 const AT_ONCE = 32
-/** Entries that the desk takes over HTTP. */
+/** Entries that the server takes over HTTP. */
 const HANDED_IN = 3000
 const PROGRESS_EVERY = 10_000
 
@@ -69,7 +69,7 @@ export async function run(report: Report, { voters: count }: Options): Promise<v
   })
 }
 
-/** Starts a desk, and says what it has used when it is open. */
+/** Starts a server, and says what it has used when it is open. */
 async function startDesk(order: DeskOrder): Promise<{
   readonly before: DeskUse
   readonly ask: (what: 'use' | 'export' | 'stop') => Promise<DeskUse>
@@ -90,8 +90,8 @@ async function startDesk(order: DeskOrder): Promise<{
 }
 
 /**
- * Makes entries, and puts them into the database of a desk that is not running. An elliptic curve signs their
- * tokens, which is faster than RSA, and slower to verify.
+ * Makes entries, and puts them into the database of a server that is not running. An elliptic curve signs
+ * their tokens, which is faster than RSA, and slower to verify.
  */
 async function fill({ database, network, issuer }: DeskOrder, emails: readonly string[]): Promise<void> {
   const { book } = await Book.open(await openLevelDatabase(database), () => undefined)

@@ -208,7 +208,7 @@ const MEASUREMENTS: Readonly<Record<string, Measurement>> = {
     load: () => import('./lists.ts'),
   },
   enrolment: {
-    what: 'an enrolment desk with many entries: time, memory, disk',
+    what: 'an enrolment server with many entries: time, memory, disk',
     options: { voters: 10_000 },
     load: () => import('./enrolment.ts'),
   },

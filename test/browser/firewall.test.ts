@@ -35,7 +35,10 @@ describe('voters behind Apache with ModSecurity', () => {
   let apache: Apache
   let open: Prepared
   let deskPort: number
-  /** Apache's addresses: of both nodes with TLS, of the first without it and with a stricter rule, of a desk. */
+  /**
+   * Apache's addresses: of both nodes with TLS, of the first without it and with a stricter rule, of a
+   * server.
+   */
   let at: Readonly<Record<'first' | 'second' | 'plain' | 'strict' | 'desk', string>>
 
   before(function () {
@@ -136,7 +139,7 @@ describe('voters behind Apache with ModSecurity', () => {
       assert.equal((await fetch(at.plain + path)).status, 200, path)
   })
 
-  it('can log in at an enrolment desk, and send it their entries', async () => {
+  it('can log in at an enrolment server, and send it their entries', async () => {
     const provider = await anIdentityProvider({ ada: { email: 'ada@athens.example' } })
     const page = 'https://vote.athens.example/'
     const voters = 'name,email\nAda,ada@athens.example\n'

@@ -28,8 +28,8 @@ export async function aTownWithPages(
 
 /**
  * Gives each node the setting `pages`, and starts all of them. `seen` can put other addresses in the place of
- * the other nodes'. The pages name these enrolment desks. By default a single node runs in this process, and
- * several run in their own.
+ * the other nodes'. The pages name these enrolment servers. By default a single node runs in this process,
+ * and several run in their own.
  */
 export async function startWithPages(
   offices: Offices,

@@ -1,4 +1,4 @@
-/** The process of an enrolment desk: killed while voters enrol, started again, and stopped in order. */
+/** The process of an enrolment server: killed while voters enrol, started again, and stopped in order. */
 import { strict as assert } from 'node:assert'
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
@@ -6,7 +6,7 @@ import { text } from 'node:stream/consumers'
 import { inLogInTown, LOG_IN_ELECTION, untilOpen } from '../support/enrolment/log-in-town.ts'
 import { MAIN, requireBuild } from './processes.ts'
 
-describe('the process of an enrolment desk', () => {
+describe('the process of an enrolment server', () => {
   before(() => requireBuild())
 
   it('keeps every entry that has a receipt when it is killed, and ends in order when it is stopped', () =>

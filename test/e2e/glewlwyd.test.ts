@@ -46,7 +46,7 @@ describe('a log-in at glewlwyd', () => {
           '--out',
           path('roll'),
         )
-        assert.match(roll.stdout, /^1 of 5 voters have enrolled.*\n! the desks have set acceptsSessions/)
+        assert.match(roll.stdout, /^1 of 5 voters have enrolled.*\n! the servers have set acceptsSessions/)
       }),
     ))
 })

@@ -1,5 +1,5 @@
 /**
- * The offices of an election whose voters log in: a town with three registrars, an enrolment desk of each,
+ * The offices of an election whose voters log in: a town with three registrars, an enrolment server of each,
  * and a real identity provider.
  */
 import { strict as assert } from 'node:assert'
@@ -29,7 +29,7 @@ export interface LogInOffice {
   readonly provider: IdentityProvider
   /** Names on the list of voters, which are also those at the provider. */
   readonly voters: readonly string[]
-  /** The first of three ports for the desks. */
+  /** The first of three ports for the servers. */
   readonly port: number
   /** Addresses of the voters' page. */
   readonly pages: readonly string[]
@@ -38,7 +38,7 @@ export interface LogInOffice {
   readonly path: (name: string) => string
 }
 
-/** Seconds from the draft on. Desks look every ten seconds whether the exchange is open. */
+/** Seconds from the draft on. Servers look every ten seconds whether the exchange is open. */
 export interface LogInTimes {
   readonly enrolled: number
   readonly exchange: readonly [opens: number, closes: number]
@@ -59,7 +59,7 @@ export interface OpenDesk {
   readonly process: NodeProcess
 }
 
-/** The addresses of the desks, from this port on. */
+/** The addresses of the servers, from this port on. */
 export const desksFrom = (port: number): readonly string[] =>
   DESKS.map((desk) => `http://127.0.0.1:${port + desk - 1}/`)
 
@@ -116,7 +116,7 @@ export async function draftExchanged(
   return { uuid: made.election, exchange: uuid, startedAt, times }
 }
 
-/** Starts a desk for each registrar. All of them know each other. */
+/** Starts a server for each registrar. All of them know each other. */
 export async function openDesks(
   { provider, registrars, home, town, path, port, pages }: LogInOffice,
   { uuid, startedAt, times }: Enrolling,
@@ -195,8 +195,8 @@ async function browse(door: string, name: string): Promise<void> {
 }
 
 /**
- * After the end of enrolment, every registrar makes the exchange's roll from the evidence of these desks, and
- * all get the same.
+ * After the end of enrolment, every registrar makes the exchange's roll from the evidence of these servers,
+ * and all get the same.
  */
 export async function rollOfTickets(
   { path, voters }: LogInOffice,
@@ -278,7 +278,7 @@ export async function checkArchives(
   }
 }
 
-/** No log of a node or desk says who enrolled, or what they handed in. */
+/** No log of a node or server says who enrolled, or what they handed in. */
 export function checkLogs(
   { town }: LogInOffice,
   desks: readonly OpenDesk[],

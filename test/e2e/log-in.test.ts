@@ -1,7 +1,7 @@
 /**
- * An election whose voters log in at a real identity provider. It has three enrolment desks and two daemons.
- * An exchange hides which credential belongs to which voter. The voters use the command. Requests do what
- * their browser would do: they fill in the provider's form, and open the page to which it leads back.
+ * An election whose voters log in at a real identity provider. It has three enrolment servers and two
+ * daemons. An exchange hides which credential belongs to which voter. The voters use the command. Requests do
+ * what their browser would do: they fill in the provider's form, and open the page to which it leads back.
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
@@ -39,7 +39,7 @@ describe('an election whose voters log in', () => {
     requireBeleniosTool(this)
   })
 
-  it('gets a roll that nobody can link to names, although a desk dies, and counts the votes', () =>
+  it('gets a roll that nobody can link to names, although a server dies, and counts the votes', () =>
     withDirectoryAndClock(async (directory, skipTo) => {
       const path = (name: string): string => join(directory, name)
       const town = await aTownHere(directory, 2, ['--registrars', '3'])
@@ -100,7 +100,7 @@ async function enrolAll(
   const lost = await enrol('ada', own, `lost-${uuid}.txt`)
   assert.equal(lost.exitCode, 0, lost.stderr)
   assert.match(lost.stdout, /The registrars cannot see whether you vote/)
-  assert.match(lost.stdout, /3 desks have stored your entry/)
+  assert.match(lost.stdout, /3 servers have stored your entry/)
   const refused = await Promise.all([enrol('stranger', second), enrol('twin', third)])
   assert.match(refused[0].stderr, /^error: not-on-list: /m)
   assert.match(refused[1].stderr, /^error: several-on-list: /m)
@@ -110,8 +110,8 @@ async function enrolAll(
   const runs = await Promise.all(VOTERS.map((voter) => enrol(voter)))
   for (const run of runs) {
     assert.equal(run.exitCode, 0, run.stderr)
-    assert.match(run.stdout, /2 desks have stored your entry/)
-    assert.match(run.stderr, /has not stored your entry: .*Most desks have, which is enough/)
+    assert.match(run.stdout, /2 servers have stored your entry/)
+    assert.match(run.stderr, /has not stored your entry: .*Most servers have, which is enough/)
   }
   return VOTERS.map((voter) => office.path(`${voter}-${uuid}.txt`))
 }

@@ -35,7 +35,7 @@ async function outcomes(issuer: string, env: NodeJS.ProcessEnv, cases: readonly 
   return stdout.trim().replaceAll('\n', ' ')
 }
 
-describe('an enrolment desk behind a proxy', () => {
+describe('an enrolment server behind a proxy', () => {
   before(function () {
     skipWithout(this, LINUX, program('tinyproxy'))
   })

@@ -163,7 +163,7 @@ export function startTrustee(
   return startProcess(home, ['trustee', 'run', '--home', home, '--poll', '1', ...options], program)
 }
 
-/** The same for an enrolment desk, whose settings are in a file. */
+/** The same for an enrolment server, whose settings are in a file. */
 export function startDesk(config: string, program: string = MAIN): Promise<NodeProcess> {
   return startProcess(config, ['enrolment', 'run', '--config', config], program)
 }

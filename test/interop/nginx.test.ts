@@ -1,4 +1,4 @@
-/** nginx as the manual sets it up: before an enrolment desk, and before nodes. */
+/** nginx as the manual sets it up: before an enrolment server, and before nodes. */
 import { strict as assert } from 'node:assert'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -32,7 +32,7 @@ describe('nginx with the configuration of the manual', () => {
     skipWithout(this, NGINX)
   })
 
-  /** Enrols a voter at a desk behind nginx, which is away at the end. Returns what must be in no log. */
+  /** Enrols a voter at a server behind nginx, which is away at the end. Returns what must be in no log. */
   async function enrolled(block: string, use: (nginx: Nginx, voter: LoggedVoter) => void): Promise<void> {
     await inTemporaryDirectory(async (directory) => {
       const provider = await anIdentityProvider({ ada: { email: 'ada@athens.example', groups: GROUPS } })
@@ -68,7 +68,7 @@ describe('nginx with the configuration of the manual', () => {
     })
   }
 
-  it('T38 passes long log-ins on to an enrolment desk, and logs nothing about voters, also when the desk is away', () =>
+  it('T38 passes long log-ins on to an enrolment server, and logs nothing about voters, also when the server is away', () =>
     enrolled(DESK_BLOCK, (nginx, voter) => assert.deepEqual(forbiddenIn([nginx.written()], [voter]), [])))
 
   it('keeps entries in memory, as its log would say if it had one', () =>

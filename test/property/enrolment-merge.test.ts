@@ -1,4 +1,6 @@
-/** Searches for ways in which one desk of three, with helpers, harms voters who log in at honest desks. */
+/**
+ * Searches for ways in which one server of three, with helpers, harms voters who log in at honest servers.
+ */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import {
@@ -65,8 +67,8 @@ function isBlamed({ faults, tries, list }: Outcome): boolean {
 }
 
 /**
- * Returns the voters whose keys have another name in these lines. Without an entry at an honest desk, or for
- * a person who is not on the list, no file shows whose key it is.
+ * Returns the voters whose keys have another name in these lines. Without an entry at an honest server, or
+ * for a person who is not on the list, no file shows whose key it is.
  */
 function renamedIn(lines: Outcome['register'], { tries, list }: Outcome): readonly string[] {
   return tries
@@ -92,7 +94,7 @@ const CHECKS: Readonly<Record<string, (outcome: Outcome) => boolean>> = {
 const broken = (outcome: Outcome): readonly string[] =>
   Object.keys(CHECKS).filter((name) => !CHECKS[name]!(outcome))
 
-describe('the merge of three desks of which one cheats', () => {
+describe('the merge of three servers of which one cheats', () => {
   let town: TestEnrolment
   before(() => {
     town = anEnrolment()

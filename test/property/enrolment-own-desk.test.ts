@@ -1,4 +1,6 @@
-/** Searches for harm that the report does not show, if voters log in at the one desk of three that cheats. */
+/**
+ * Searches for harm that the report does not show, if voters log in at the one server of three that cheats.
+ */
 import { strict as assert } from 'node:assert'
 import fc from 'fast-check'
 import {
@@ -11,7 +13,7 @@ import {
 import { anEnrolment, type TestEnrolment } from '../support/enrolment/merged-desks.ts'
 
 const VOTERS = ['ada', 'ben']
-/** With a voter's name, the desk uses a further log-in of that voter. */
+/** With a voter's name, the server uses a further log-in of that voter. */
 const CHEAT: fc.Arbitrary<Cheat> = fc.record({
   does: fc.constantFrom('earlier-token', 'same-nonce', 'other-nonce', 'half-copied', 'replay', 'own'),
   name: fc.constantFrom('ada', 'ada', 'ben', 'eve', 'max', 'max'),
@@ -40,7 +42,7 @@ const isNamed = ({ faults }: Outcome, name: string): boolean =>
     ({ code, people }) => !['entries-missing', 'key-shared'].includes(code) && people.includes(name),
   )
 
-/** The last entry that an honest desk has stored, for each voter whom the report does not name. */
+/** The last entry that an honest server has stored, for each voter whom the report does not name. */
 const unnamed = (outcome: Outcome): Outcome['tries'] =>
   VOTERS.filter((name) => !isNamed(outcome, name)).flatMap(
     (name) => outcome.tries.findLast((one) => one.name === name && one.receipts > 0) ?? [],
@@ -65,7 +67,7 @@ const CHECKS: Readonly<Record<string, (outcome: Outcome) => boolean>> = {
 const broken = (outcome: Outcome): readonly string[] =>
   Object.keys(CHECKS).filter((name) => !CHECKS[name]!(outcome))
 
-describe('the merge after log-ins at the desk that cheats', () => {
+describe('the merge after log-ins at the server that cheats', () => {
   let town: TestEnrolment
   before(() => {
     town = anEnrolment()
@@ -75,7 +77,7 @@ describe('the merge after log-ins at the desk that cheats', () => {
 
   it('names a voter whose ticket for another number of votes gets on a roll', async () => {
     const both = { isStripped: false, to: [0, 1] }
-    // Max takes her ticket for five votes. Then a later token of hers replaces the first one at both desks.
+    // Max takes her ticket for five votes. Then a later token of hers replaces the first one at both servers.
     const taken: Step = { does: 'half-copied', name: 'max', source: 2, ...both }
     const later: Step = { does: 'same-nonce', name: 'ada', source: 0, ...both }
     const outcome = await play(town, planOf(ada, taken, later))

@@ -1,7 +1,7 @@
 /**
  * Voters log in on the voters' page and by command, and an exchange hides who of them votes: four daemons, an
- * enrolment desk of each of three registrars, and a real identity provider. A telephone is lost, and a desk
- * dies. At the end, the official tool accepts both archives, and no log says who did what.
+ * enrolment server of each of three registrars, and a real identity provider. A telephone is lost, and a
+ * server dies. At the end, the official tool accepts both archives, and no log says who did what.
  */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
@@ -101,7 +101,7 @@ async function hold(scene: Scene): Promise<void> {
   const desks = await openDesks(office, election)
   try {
     const enrolled = await enrolAll(scene, election, desks)
-    say(`${enrolled.length} voters have enrolled; one telephone was lost, and one of three desks has died`)
+    say(`${enrolled.length} voters have enrolled; one telephone was lost, and one of three servers has died`)
     await signRoll(office, exchange, await rollOfTickets(office, election, desks.slice(0, 2)))
     say('the registrars have signed the tickets')
     assert.equal(await settled(office, exchange, 'tallied'), 'tallied')
@@ -125,7 +125,7 @@ async function hold(scene: Scene): Promise<void> {
       desks,
       enrolled.map(({ logged }) => logged),
     )
-    say('no log of a node or desk says who enrolled, or what they handed in')
+    say('no log of a node or server says who enrolled, or what they handed in')
   } finally {
     await Promise.all(desks.map((desk) => desk.process.stop()))
   }

@@ -71,7 +71,7 @@ function complaintText(file: string, enrolled: EnrolmentFile | undefined): strin
   const { receipts, registrar, contact } = enrolled
   if (receipts.length === 0)
     return (
-      'No desk has given a receipt for it, so you have not enrolled with it. ' +
+      'No enrolment server has given a receipt for it, so you have not enrolled with it. ' +
       `Ask ${registrar}. As long as enrolment is open, you can also repeat \`credentials enrol\` with ` +
       shell`--out ${file}`
     )
@@ -79,7 +79,7 @@ function complaintText(file: string, enrolled: EnrolmentFile | undefined): strin
   return (
     'Complain at once, while the roll can still be corrected: ' +
     `show ${enrolmentPath(file)} to ${registrar}${help}. ` +
-    `It has the receipts of ${receipts.length} desks, and no secret. Never show the credential itself`
+    `It has the receipts of ${receipts.length} servers, and no secret. Never show the credential itself`
   )
 }
 

@@ -247,8 +247,8 @@ function defineEnrolment(credentials: Command): void {
     .requiredOption('--election <uuid>', 'the election it is for')
     .requiredOption('--out <file>', 'the file for your private credential: keep it, because you vote with it')
     .option(
-      '--log-in <desk...>',
-      'the addresses of all enrolment desks; you log in at the first one that answers',
+      '--log-in <server...>',
+      'the addresses of all enrolment servers; you log in at the first one that answers',
     )
     .option('--open', 'show the page for logging in in your browser')
     .number('--port <port>', 'the port of this machine to which the log-in returns (default: any)', {

@@ -11,10 +11,10 @@ import type { Context } from '../context.ts'
 import { type EnrolmentFile, enrolmentPath, readEnrolmentFile, writeEnrolmentFile } from './enrolment-file.ts'
 import { reasonOfRefusal } from './refusals.ts'
 
-const NEXT = 'Repeat the command with all desks after --log-in: it logs in at the next one'
+const NEXT = 'Repeat the command with all servers after --log-in: it logs in at the next one'
 
 export const IN_DOUBT =
-  'Enrol again with another --out, and another desk first after --log-in, or your entry may not count'
+  'Enrol again with another --out, and another server first after --log-in, or your entry may not count'
 
 /**
  * Returns the error for an entry that too few enrolment servers have stored. `help` is appended to the
@@ -34,9 +34,9 @@ export function unconfirmed({ receipts, refusals, needed }: HandedIn, help: stri
  */
 export function sayEnrolledAs({ enrolledAs }: HandedIn, { say, warn }: Context): void {
   const again =
-    'enrol again with another --out and another desk first after --log-in, and tell the registrars'
+    'enrol again with another --out and another server first after --log-in, and tell the registrars'
   if (enrolledAs === 'unconfirmed')
-    warn(`too few desks have confirmed that the entry is in your name. To be sure, ${again}`)
+    warn(`too few servers have confirmed that the entry is in your name. To be sure, ${again}`)
   else if (enrolledAs !== undefined)
     say(
       `Your entry is in the name of ${oneLine(enrolledAs.name)}. ` +
@@ -51,7 +51,7 @@ export function otherLogIn(server: string): OfficeError {
   return new OfficeError(
     'token-invalid',
     `the log-in through ${server} was not made for your credential, so nothing was sent. ` +
-      'Tell the registrars, and repeat the command with another desk first after --log-in',
+      'Tell the registrars, and repeat the command with another server first after --log-in',
   )
 }
 
@@ -75,14 +75,14 @@ export async function markAsSent(out: string, file: EnrolmentFile, server: strin
  */
 export function sayHandedIn(out: string, file: EnrolmentFile, context: Context): void {
   const { election, hidesWhoVotes, closesAt, receipts } = file
-  if (file.isInDoubt) context.warn(`a desk has refused your entry, so you may not be enrolled. ${IN_DOUBT}`)
+  if (file.isInDoubt) context.warn(`a server has refused your entry, so you may not be enrolled. ${IN_DOUBT}`)
   context.say(
     `The credential in ${out} was handed in before, ` +
       `and ${count(registrarsIn(receipts), 'desk')} stored it. ` +
       'Nothing was sent now.',
     'This run cannot tell in whose name. If the first run did not show your own name, or gave a warning, ' +
       'another person may have your vote.',
-    'To enrol again, repeat the command with another --out, and another desk first after --log-in.',
+    'To enrol again, repeat the command with another --out, and another server first after --log-in.',
   )
   const servers = receipts.map(({ desk: server }) => server)
   context.end({

@@ -111,9 +111,9 @@ export async function enrolWithLogIn(options: LogInOptions, context: Context): P
     const outcome = hasMajority ? !isSure && { isInDoubt: true } : { failedAt: server.address }
     await writeEnrolmentFile(out, { ...file, receipts, ...outcome })
     if (!hasMajority) throw unconfirmed(handed, contactText(server.notice))
-    const advice = isSure ? 'Most desks have, which is enough' : IN_DOUBT
+    const advice = isSure ? 'Most servers have, which is enough' : IN_DOUBT
     for (const { desk: address, message } of refusals)
-      context.warn(`desk ${address} has not stored your entry: ${message}. ${advice}`)
+      context.warn(`server ${address} has not stored your entry: ${message}. ${advice}`)
     sayEnrolledAs(handed, context)
     await sayWhatNow(client, { ...file, receipts }, isSure, options, context)
     context.end({
@@ -141,7 +141,7 @@ async function chooseServer(
     try {
       const notice = await readDesk(address, network)
       if (notice.election !== election)
-        throw new OfficeError('other-election', `desk ${address} is for election ${notice.election}`)
+        throw new OfficeError('other-election', `server ${address} is for election ${notice.election}`)
       requireOpen(notice)
       return { address, notice }
     } catch (error) {
@@ -313,11 +313,11 @@ async function sayWhatNow(
   const servers = registrarsIn(receipts)
   if (2 * servers <= draft.registrars.length)
     context.warn(
-      `the election has ${draft.registrars.length} registrars. If more of them have published a desk, ` +
-        'enrol again with another --out and all desks after --log-in: one desk can conceal the others',
+      `the election has ${draft.registrars.length} registrars. If more of them have published a server, ` +
+        'enrol again with another --out and all servers after --log-in: one server can conceal the others',
     )
-  const state = isSure ? 'You have enrolled' : 'A desk has refused your entry, so you may not be enrolled'
-  const serversHave = servers === 1 ? 'One desk has' : `${servers} desks have`
+  const state = isSure ? 'You have enrolled' : 'A server has refused your entry, so you may not be enrolled'
+  const serversHave = servers === 1 ? 'One server has' : `${servers} servers have`
   context.say(
     `${state} for ${oneLine(draft.name)}. ${serversHave} stored your entry.`,
     '',
@@ -331,7 +331,7 @@ async function sayWhatNow(
       : 'The registrars can see whether you vote, but not what: they know which credential is yours.',
     '',
     `Until ${localTime(closesAt)} you can enrol again, for example if you lose the file. ` +
-      'The newest entry that most desks have counts.',
+      'The newest entry that most servers have counts.',
     `Then, before the vote opens on ${localTime(draft.opensAt)}, check that you are on the roll:`,
     shell`  psephos credentials check ${uuid} --credential ${out} ${context.given.network}`,
   )

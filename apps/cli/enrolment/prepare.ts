@@ -26,9 +26,9 @@ export async function runKey(
     createEnrolmentKey(uuid, { out, wanted: wanted?.value }, session),
   )
   context.say(
-    `${out} is the key of ${registrar}'s desk for "${electionName}", until ${localTime(until)}.`,
-    'Copy it to the server of the desk, and name it under "key" in enrolment.yaml. ' +
-      'Only the desk should read it.',
+    `${out} is the key of ${registrar}'s enrolment server for "${electionName}", until ${localTime(until)}.`,
+    'Copy it to that server, and name it under "key" in enrolment.yaml. ' +
+      'Only the enrolment server should read it.',
   )
   context.end({ ok: true, election: uuid, registrar, until, out })
 }
@@ -63,7 +63,7 @@ export async function runCheck(
   if (problems > 0) {
     const found = problems === 1 ? 'one problem' : `${problems} problems`
     const isOnlyLogIn = problems === 1 && trial?.verdict.result === 'problem'
-    const message = isOnlyLogIn ? 'the trial log-in failed' : `${found}; the desk cannot work like this`
+    const message = isOnlyLogIn ? 'the trial log-in failed' : `${found}; the server cannot work like this`
     throw new OfficeError('check-failed', message)
   }
 }
@@ -87,7 +87,7 @@ Open this address in a browser on any device, and log in as a person on the list
 
   ${address}
 
-The browser ends at ${redirect}?... It shows an error there if the desk does not run.
+The browser ends at ${redirect}?... It shows an error there if the server does not run.
 Paste that whole address here at once, because it can expire in 30 seconds: `
   const signal = context.signal()
   if (context.terminal !== undefined) return context.terminal.ask(question, 'shown', signal)

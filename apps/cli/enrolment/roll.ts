@@ -25,12 +25,13 @@ export async function runRoll(
   options: Omit<MakeRollOptions, 'list'> & ListOption,
   context: Context,
 ): Promise<void> {
-  // Read the list as the enrolment desks have read it.
+  // Read the list as the enrolment servers have read it.
   const list = await listInUse({ ...options, isByWords: options.mapping === undefined }, context)
   const made = await makeRolls(files, { ...options, list: list! }, context)
   const { enrolled, eligible, desks: registrars, electionName, faults, missing, byLetter } = made
   context.say(
-    `${enrolled} of ${eligible} voters have enrolled for "${electionName}". Desks: ${listText(registrars)}.`,
+    `${enrolled} of ${eligible} voters have enrolled for "${electionName}". ` +
+      `Enrolment servers: ${listText(registrars)}.`,
     ...(byLetter === 0 ? [] : [`${byLetter} others have a letter.`]),
     ...faults.map((fault) => `! ${faultText(fault)}`),
     ...rollsText(made, context),
@@ -52,7 +53,7 @@ function missingText(missing: string, { election, isExchange }: MadeRolls): read
 
 function faultText({ desk: registrar, detail, people }: MergeFault): string {
   const who = people.length === 0 ? '' : `: ${people.join(', ')}`
-  const prefix = registrar === undefined ? '' : `${registrar}'s desk: `
+  const prefix = registrar === undefined ? '' : `${registrar}'s server: `
   return `${prefix}${detail}${who}`
 }
 

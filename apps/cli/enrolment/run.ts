@@ -25,7 +25,7 @@ export async function runEnrolmentServer(
   const server = await openEnrolmentServer(settings, context, logger)
   const { address, eligible, book } = server
   const { enrolled } = book
-  context.say(`The enrolment desk is open at ${address}: ${enrolled} of ${eligible} voters have enrolled.`)
+  context.say(`The enrolment server is open at ${address}: ${enrolled} of ${eligible} voters have enrolled.`)
   context.end({ ok: true, ready: true, address, eligible, enrolled, pid: process.pid })
   if (!signal.aborted) await once(signal, 'abort')
   await server.stop()
@@ -39,7 +39,7 @@ export async function runStatus(
   const { enrolled, eligible, cancelled, untold, waiting, exchanges } = status
   const { missing, letters, unconfirmed } = options
   context.say(
-    `${enrolled} of ${eligible} voters have enrolled at this desk.`,
+    `${enrolled} of ${eligible} voters have enrolled at this server.`,
     ...(cancelled === 0
       ? []
       : [`${cancelled} have two entries from one log-in, so neither counts. They must log in again.`]),
@@ -48,7 +48,10 @@ export async function runStatus(
       : [`${untold} could not be told by e-mail. Write them a letter; --unconfirmed FILE lists them.`]),
     ...(waiting === 0
       ? []
-      : [`${waiting} still wait for their e-mail. Keep the desk running and see its log, or write letters.`]),
+      : [
+          `${waiting} still wait for their e-mail. ` +
+            'Keep the server running and see its log, or write letters.',
+        ]),
     ...Object.entries(exchanges).map(([uuid, { ballots, onBoard, notOnRoll }]) => {
       const strangers = notOnRoll === 0 ? '' : `; ${notOnRoll} are of people who are not on its roll`
       return `Exchange ${uuid}: ${onBoard} of ${ballots} ballots are on the board${strangers}.`

@@ -23,7 +23,7 @@ both.`)
     .option('--office <name>', 'who helps voters')
     .option('--telephone <number>', 'its telephone number')
     .option('--email <address>', 'its e-mail address')
-    .option('--enrolment <address...>', 'web addresses of the enrolment desks at which voters log in')
+    .option('--enrolment <address...>', 'web addresses of the enrolment servers at which voters log in')
     .yes('replace files without asking')
     .explain(`
 Besides the pages, the directory gets their headers for the usual servers: .htaccess for Apache, _headers for

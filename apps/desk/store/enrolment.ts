@@ -1,6 +1,6 @@
 /**
- * Stores the result of counting the evidence: the files in which the enrolment desks report who has enrolled.
- * Also provides the paths of the evidence files and the rolls.
+ * Stores the result of counting the evidence: the files in which the enrolment servers report who has
+ * enrolled. Also provides the paths of the evidence files and the rolls.
  */
 import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
@@ -20,7 +20,7 @@ import { JsonFile } from './json-file.ts'
  *
  * - `differing`: the files disagree about the enrolment settings, such as the dates, and no version has a
  *   majority.
- * - `few`: the files that agree on the settings come from at most half of the enrolment desks.
+ * - `few`: the files that agree on the settings come from at most half of the enrolment servers.
  * - `doubtful`: a missing file could change the roll, so the clerk must confirm that no file is missing.
  * - `agreed`: the rolls can be signed.
  */
@@ -42,7 +42,7 @@ export const COUNTED = z.object({
   isExchange: z.boolean().default(false),
   /** When enrolment ends, in milliseconds since 1970. */
   closesAt: z.number().default(0),
-  /** More than half of the enrolment desks exported their evidence files at or after this time. */
+  /** More than half of the enrolment servers exported their evidence files at or after this time. */
   at: z.number().default(0),
   /**
    * Whether the evidence files are sufficient for signing the rolls. Undefined if an earlier release of
@@ -72,7 +72,7 @@ export const COUNTED = z.object({
     )
     .exactOptional(),
   /**
-   * The keys of the registrars whose evidence is ignored, because their enrolment desks exported
+   * The keys of the registrars whose evidence is ignored, because their enrolment servers exported
    * contradictory files after enrolment ended.
    */
   leftOut: z.array(z.string()).readonly().exactOptional(),
@@ -83,7 +83,7 @@ export const COUNTED = z.object({
   rolls: z.array(z.object({ election: z.string(), voters: z.int() })).default([]),
   hasMissing: z.boolean().default(false),
   /**
-   * Descriptions of the differences between the enrolment desks' files, with the names of the people
+   * Descriptions of the differences between the enrolment servers' files, with the names of the people
    * affected.
    */
   faults: z.array(z.string()).default([]),
@@ -173,9 +173,9 @@ export async function matchingRolls(
   counted: Counted,
   accepted: ReadonlyMap<string, string>,
 ): Promise<readonly MadeRoll[]> {
-  // A cheating enrolment desk can attach false names to the keys on a roll. The only way to detect this is a
-  // file that another desk exported after enrolment ended. So if some files might be missing (`doubtful`),
-  // require that at least two desks exported their files after enrolment ended.
+  // A cheating enrolment server can attach false names to the keys on a roll. The only way to detect this is
+  // a file that another server exported after enrolment ended. So if some files might be missing
+  // (`doubtful`), require that at least two servers exported their files after enrolment ended.
   const { standing = 'agreed', desks, at } = counted
   const isWitnessed = standing === 'doubtful' && desks.length >= 2 && at >= finalFrom(counted)
   if (standing !== 'agreed' && !isWitnessed) return []

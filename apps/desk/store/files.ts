@@ -17,7 +17,7 @@ const ELECTION_FILES = {
   /** Any state that the other files do not record. */
   'journal.json': 'kept',
   'follow-ups.json': 'kept',
-  /** The imported lists of voters, and the evidence of enrolment desks. */
+  /** The imported lists of voters, and the evidence of enrolment servers. */
   'voters-*': 'lists',
   enrolment: 'lists',
   'enrolment.json': 'lists',

@@ -152,7 +152,7 @@ export async function forgetEntries(
   if (!(await stat(entries).catch(() => undefined))?.isDirectory()) throw noEntries(data)
   const database = await openLevelDatabase(entries).catch((error: unknown) => {
     if (!(error instanceof StorageError && error.code === 'locked')) throw error
-    throw new OfficeError('desk-running', 'the desk is running; stop it first')
+    throw new OfficeError('desk-running', 'the enrolment server is running; stop it first')
   })
   await database.close()
   const isWanted = await user.agrees(
@@ -166,7 +166,7 @@ export async function forgetEntries(
 function noEntries(data: string, cause?: unknown): OfficeError {
   return new OfficeError(
     'no-entries',
-    `there are no entries in ${data}; start the desk with psephos enrolment run`,
+    `there are no entries in ${data}; start the server with psephos enrolment run`,
     cause,
   )
 }

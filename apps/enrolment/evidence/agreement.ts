@@ -35,15 +35,16 @@ export function termsDiffer(heads: readonly EvidenceHead[]): OfficeError {
   const other = heads.find(({ terms }) => termsText(terms) !== termsText(first.terms))!
   return new OfficeError(
     'terms-differ',
-    `the desks do not have the same settings: ${differenceText(first, other)}. ` +
+    `the servers do not have the same settings: ${differenceText(first, other)}. ` +
       'Ask the registrars which is right; ' +
-      'at least one desk must be corrected and export again',
+      'at least one server must be corrected and export again',
   )
 }
 
 /** Returns the note about a file whose terms differ from the majority's. */
 export function otherTerms(usual: EvidenceHead, head: EvidenceHead): HeadFault {
-  const detail = `it has other settings than most desks, so its file does not count: ${differenceText(usual, head)}`
+  const difference = differenceText(usual, head)
+  const detail = `it has other settings than most servers, so its file does not count: ${difference}`
   return { code: 'other-terms', desk: head.registrar, people: [], detail }
 }
 
@@ -67,7 +68,7 @@ export function commonKeys(heads: readonly EvidenceHead[]): {
   const copies = groupBy(own.flat(), keyId)
   const isCommon = (same: readonly JWK[]): boolean => 2 * same.length > heads.length
   const noteOn = ({ kid = 'without a name' }: JWK): string =>
-    `it has a key of the identity provider that most desks have never seen (${quoted(kid)}), ` +
+    `it has a key of the identity provider that most servers have never seen (${quoted(kid)}), ` +
     'so log-ins signed with it do not count'
   return {
     keys: [...copies.values()].filter(isCommon).map(bareKey),

@@ -41,18 +41,20 @@ export function completenessWarnings(
   const warnings: string[] = []
   const absent = absentRegistrars(heads)
   const advice =
-    'An entry that only one desk has would count: get all files before you publish or sign the roll.'
+    'An entry that only one server has would count: get all files before you publish or sign the roll.'
   if (absent.length > 0)
-    warnings.push(`There is no file from ${listText(absent)}. Ask whether they run a desk. ${advice}`)
+    warnings.push(
+      `There is no file from ${listText(absent)}. Ask whether they run an enrolment server. ${advice}`,
+    )
   else if (heads.length < terms.audiences.length)
     warnings.push(
-      `The election has ${terms.audiences.length} enrolment desks, but a file is missing. ${advice}`,
+      `The election has ${terms.audiences.length} enrolment servers, but a file is missing. ${advice}`,
     )
   const end = finalFrom(terms)
   const early = heads.filter((head) => exportTime(head, now) < end)
   if (early.length > 0)
     warnings.push(
-      `The files of these desks were exported while entries could still come: ${namesOf(early)}. ` +
+      `The files of these servers were exported while entries could still come: ${namesOf(early)}. ` +
         'The roll can lack voters, or have keys that they have replaced. ' +
         'Before you publish or sign it, get files ' +
         `that were exported after ${isoTime(Math.max(0, end - 1))}.`,
@@ -60,7 +62,7 @@ export function completenessWarnings(
   const undated = heads.filter(({ exportedAt }) => exportedAt === undefined)
   if (undated.length > 0)
     warnings.push(
-      'The files of these desks are from an earlier release, and have no time of export: ' +
+      'The files of these servers are from an earlier release, and have no time of export: ' +
         `${namesOf(undated)}. ` +
         'They count. Get each from its own registrar, and ask whether it is the last one.',
     )

@@ -167,10 +167,11 @@ export async function fingerprintOf(path: string): Promise<string> {
  */
 export function parseHead(path: string, text: string): EvidenceHead {
   const read = HEAD.safeParse(jsonOf(path, text))
-  if (!read.success) throw invalid(path, 'is no evidence of a desk; psephos enrolment export writes it')
+  if (!read.success)
+    throw invalid(path, 'is no evidence of an enrolment server; psephos enrolment export writes it')
   const { key, terms } = read.data
   if (!isSigned(deskKeyBytes(terms.network, terms.election, key), key.signature, key.registrar))
-    throw invalid(path, 'is from a desk whose key no registrar has signed')
+    throw invalid(path, 'is from a server whose key no registrar has signed')
   if (terms.exchanges.some((json) => parseExchange(json) === undefined))
     throw invalid(path, 'has an exchange that cannot be read')
   return read.data

@@ -131,7 +131,7 @@ export async function mergeChoices(
   if (missing !== undefined)
     throw new OfficeError(
       'column-missing',
-      `the list of voters has no column "${quoted(missing)}", which the desks compare with log-ins`,
+      `the list of voters has no column "${quoted(missing)}", which the servers compare with log-ins`,
     )
   const people = new People(voters, terms.person, terms.assignsAddresses)
   const provider = new ProviderKeys(keys, files.length === 1 ? LONE_FILE_TRIES_MAX : undefined)
@@ -203,7 +203,7 @@ export async function mergeChoices(
 }
 
 function weaknessOf({ acceptsSessions }: Terms): readonly MergeFault[] {
-  const detail = `the desks have set acceptsSessions, so ${SESSIONS_RISK}`
+  const detail = `the servers have set acceptsSessions, so ${SESSIONS_RISK}`
   return acceptsSessions === true ? [{ code: 'sessions-accepted', detail, people: [] }] : []
 }
 
@@ -222,7 +222,7 @@ async function countingFiles(
   refuseStrangers(read, registrars)
   const { counting, leftOut } = await chooseFiles(read)
   if (counting.length === 0)
-    throw new OfficeError('evidence-twice', `no desk is left, because for each one ${FILES_DIFFER}`)
+    throw new OfficeError('evidence-twice', `no server is left, because for each one ${FILES_DIFFER}`)
   const all = [...counting, ...leftOut]
   const named = (files: readonly File[]): readonly EvidenceHead[] =>
     withAgreedNames(files.map(({ head }) => head)).map((head) => ({
@@ -280,8 +280,8 @@ function refuseDoubles(files: readonly File[]): void {
   const { path, head } = double
   throw new OfficeError(
     'evidence-twice',
-    `${path} is the second file from the desk of ${quoted(head.registrar)}; give the newer one only, ` +
-      'so that each desk counts once',
+    `${path} is the second file from the server of ${quoted(head.registrar)}; give the newer one only, ` +
+      'so that each server counts once',
   )
 }
 
@@ -298,7 +298,7 @@ function refuseStrangers(files: readonly File[], certified: readonly string[] | 
     if (witness === undefined && !lacks(certified)) continue
     throw new OfficeError(
       'evidence-invalid',
-      `${path} is from a desk of the key ${head.key.registrar}, ` +
+      `${path} is from a server of the key ${head.key.registrar}, ` +
         `which is no registrar of this election according to ${witness?.path ?? 'the network'}; ` +
         'leave out the file that is wrong, and tell the other registrars',
     )
@@ -331,7 +331,7 @@ function withoutRoom(dropped: readonly Found[]): readonly MergeFault[] {
   if (dropped.length === 0) return []
   const detail =
     'their group of the exchange is full, so they are not on the roll. ' +
-    'A desk may have filled it on purpose. Tell the other registrars, and send these people letters'
+    'A server may have filled it on purpose. Tell the other registrars, and send these people letters'
   return [{ code: 'group-full', detail, people: dropped.map(({ person }) => person.name) }]
 }
 
@@ -344,8 +344,9 @@ function missingIn(file: number, registrar: string, entries: readonly Found[]): 
       desk: registrar,
       people: missing.map(({ person }) => person.name),
       detail:
-        `it lacks ${missing.length} of ${entries.length} entries that other desks have: it was away for a ` +
-        "while, the voters' devices did not hand in there, or it leaves voters out. They are on the roll",
+        `it lacks ${missing.length} of ${entries.length} entries that other servers have: it was away ` +
+        "for a while, the voters' devices did not hand in there, or it leaves voters out. " +
+        'They are on the roll',
     },
   ]
 }

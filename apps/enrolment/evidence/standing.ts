@@ -67,16 +67,16 @@ export interface ConflictFault {
 const DETAILS: Readonly<Record<Conflict, string>> = {
   'log-in-used': 'two entries came from one log-in, so neither counts',
   'entries-disputed':
-    'the desks have different entries in their names, and most desks have none of them, so none counts. ' +
-    'Ask them how often they logged in, and send them letters',
+    'the servers have different entries in their names, and most servers have none of them, so none ' +
+    'counts. Ask them how often they logged in, and send them letters',
   'entries-outvoted':
-    'a later entry in their names does not count, because most desks do not have it. Ask them whether they ' +
-    'enrolled again',
+    'a later entry in their names does not count, because most servers do not have it. Ask them whether ' +
+    'they enrolled again',
   'entries-replaced':
-    'a desk has an earlier entry with another key in their names, which does not count. Ask them whether ' +
+    'a server has an earlier entry with another key in their names, which does not count. Ask them whether ' +
     'they enrolled again',
   'entries-unusable':
-    'no desk has a usable ticket of the entry that counts, so they are not on the roll. Their number of ' +
+    'no server has a usable ticket of the entry that counts, so they are not on the roll. Their number of ' +
     'votes may have changed. Ask them to enrol again, or send them letters',
   'ticket-shared':
     'they have handed in a ticket that another person has handed in, too, so they are not on the roll',

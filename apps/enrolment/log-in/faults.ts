@@ -37,11 +37,11 @@ const PROXY = 'behind a proxy, HTTPS_PROXY and NO_PROXY'
 /** What each fault means, and what the registrar can do. */
 export const ADVICE: Readonly<Record<Fault, string>> = {
   'client-refused':
-    'the provider refuses this desk; check provider.clientId and provider.authentication, ' +
+    'the provider refuses this server; check provider.clientId and provider.authentication, ' +
     'and whether the secret is wrong or has expired',
   'request-refused':
     'a request was reported as invalid; check provider.scopes, provider.acr and provider.omit, ' +
-    'and how this desk is registered',
+    'and how this server is registered',
   'other-issuer': 'the provider gives itself another address than provider.issuer; correct that setting',
   certificate:
     "the provider's certificate has expired, is for another name or is from an unknown authority; " +

@@ -57,7 +57,7 @@ export function defaultsOf(kind: ProviderKind | undefined): RequestSettings {
 /** What is lost with `provider.acceptsSessions`. */
 export const SESSIONS_RISK: string =
   'tokens do not show a new log-in. While a person is logged in at the provider, the next user of that ' +
-  "browser, or a cheating desk whose link the person opens, can enrol in the person's name and replace " +
+  "browser, or a cheating server whose link the person opens, can enrol in the person's name and replace " +
   'an earlier entry'
 
 /** Why the tokens of some providers cannot show a new log-in. */
@@ -105,9 +105,9 @@ export function impostureOf(
 export function obstacleOf({ kind, issuer }: KnownProvider, claims: readonly string[]): string | undefined {
   const needed = HOSTS.find(([host]) => host.test(new URL(issuer).hostname))?.[1] ?? kind
   if (needed !== kind)
-    return `this provider needs its own settings; set provider.kind: ${needed} at all desks`
+    return `this provider needs its own settings; set provider.kind: ${needed} at all servers`
   if (kind === 'entra' && claims.includes('sub'))
-    return 'Entra ID gives each desk another sub for the same person; name oid under person instead'
+    return 'Entra ID gives each server another sub for the same person; name oid under person instead'
   if (kind === 'digital-authentication-app' && claims.some((claim) => claim !== 'sub'))
     return (
       'the Digital Authentication App does not sign names and birth dates, so other registrars cannot ' +

@@ -196,7 +196,7 @@ export async function verifyToken(
   const meant = [claims.aud].flat()
   const client = meant.length === 1 ? meant[0] : claims.azp
   if (typeof client !== 'string' || !meant.includes(client) || !audiences.includes(client))
-    return wrong('the token is for another service than these desks')
+    return wrong('the token is for another service than these servers')
   if (claims.nonce !== nonce) return wrong('the log-in was not made for these tickets')
   if (!isStrongEnough(claims, rule)) return wrong('this way of logging in is not strong enough')
   const at = logInTime(claims, rule)
@@ -236,7 +236,7 @@ export function logInTime(
 /** Says why a log-in at `at` (in seconds) cannot count at `now` (in milliseconds); undefined if it can. */
 export function ageProblem(at: number, now: number): string | undefined {
   const age = now / 1000 - at
-  if (age < -CLOCK_SKEW_S) return "the log-in is dated in the future; check the desk's clock"
+  if (age < -CLOCK_SKEW_S) return "the log-in is dated in the future; check the server's clock"
   return age > ENTRY_AGE_S ? 'the log-in is too old; a new one is needed' : undefined
 }
 

@@ -192,9 +192,9 @@ async function withLoneBallots(
   if (lone.length === 0) return { faults }
   const people = [...new Set(lone.map(({ person }) => person))].map(({ name }) => name)
   const detail =
-    'too few desks have their ballots for the exchange, so they may get no credential. ' +
+    'too few servers have their ballots for the exchange, so they may get no credential. ' +
     'Before you sign, copy ballots.json, which psephos enrolment roll writes, ' +
-    'into the data directory of your desk, and restart the desk'
+    'into the data directory of your server, and restart the server'
   return {
     ballots: await writeLoneBallots(out, await choices.ballots(lone)),
     faults: [...faults, { code: 'ballots-needed', detail, people }],
@@ -204,9 +204,9 @@ async function withLoneBallots(
 function warnOfFiles({ terms, desks: servers, given }: Merged, reporter: Reporter): void {
   if (2 * servers.length <= terms.audiences.length)
     reporter.warn(
-      `The election has ${terms.audiences.length} enrolment desks, ` +
+      `The election has ${terms.audiences.length} enrolment servers, ` +
         `but the files of only ${servers.length} count. ` +
-        'A cheating desk could decide the roll: get the other files before you publish or sign it.',
+        'A cheating server could decide the roll: get the other files before you publish or sign it.',
     )
   for (const warning of completenessWarnings(given, terms, Date.now())) reporter.warn(warning)
 }

@@ -82,13 +82,13 @@ export class BallotSubmitter {
     const { signal } = this.#stop
     const { exchanges, withNetwork, directory, pauseMs = CAST_PAUSE_MS } = this.#options
     this.#lone = await readLoneBallots(directory).catch((error: unknown) => {
-      this.#logger.error('ballots.json cannot be read; copy it again, and restart the desk', {
+      this.#logger.error('ballots.json cannot be read; copy it again, and restart the server', {
         code: (error as { readonly code?: unknown }).code,
       })
       return []
     })
     if (this.#lone.length > 0)
-      this.#logger.info('the desk has read ballots.json', { ballots: this.#lone.length })
+      this.#logger.info('the server has read ballots.json', { ballots: this.#lone.length })
     while (!signal.aborted && exchanges.some((uuid) => this.#states[uuid]?.isOver !== true)) {
       try {
         await withNetwork(async (client) => {
@@ -98,7 +98,7 @@ export class BallotSubmitter {
         this.#isDown = false
       } catch (error) {
         if (!this.#isDown && !signal.aborted)
-          this.#logger.error('the ballots of the exchange cannot be handed in now; the desk tries again', {
+          this.#logger.error('the ballots of the exchange cannot be handed in now; the server tries again', {
             code: (error as { readonly code?: unknown }).code,
           })
         this.#isDown = true

@@ -17,7 +17,7 @@ export async function untilCancelled(
 ): Promise<boolean> {
   while (await wait(pauseMs, true, { signal }).catch(() => false)) {
     if (!(await ask().catch(() => false))) continue
-    logger.error('the election is cancelled or abandoned, so the desk enrols no more voters; stop it')
+    logger.error('the election is cancelled or abandoned, so the server enrols no more voters; stop it')
     return true
   }
   return false

@@ -91,7 +91,7 @@ const REFUSED: Readonly<Record<Exclude<Entered, 'new' | 'same'>, RefusedEntry>> 
   'log-in-early': new RefusedEntry(
     'log-in-used',
     'another entry of this person arrived after this log-in, and stands; the person must log in again, ' +
-      'through another desk',
+      'through another server',
   ),
   'ticket-taken': new RefusedEntry('ticket-invalid', 'another person has handed in this ticket'),
 }
@@ -146,7 +146,7 @@ export class EnrolmentServer {
     const { logInStates, provider } = this.#parts
     const logInState = logInStates.open(new URLSearchParams(query).get('state') ?? '')
     if (logInState === undefined)
-      throw new RefusedEntry('not-logged-in', 'it was not begun at this desk, or took too long')
+      throw new RefusedEntry('not-logged-in', 'it was not begun at this server, or took too long')
     const { returnTo } = logInState
     const leave = await this.#logIns.enter(host)
     if (leave === undefined) return `${returnTo}#log-in-refused=busy`
@@ -213,7 +213,7 @@ export class EnrolmentServer {
         throw isFromElsewhere && book.standing(place) !== undefined
           ? new RefusedEntry(
               'log-in-used',
-              'too many entries of this person came through that desk; log in through another one',
+              'too many entries of this person came through that server; log in through another one',
             )
           : new RefusedEntry('busy', 'there were too many entries from this person; try again in an hour')
       this.#charged.set(logIn, true)

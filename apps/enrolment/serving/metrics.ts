@@ -80,7 +80,7 @@ export function enrolmentGauges(instruments: Instruments) {
   const eligible = gauge('eligible', 'People on the list of voters.')
   const enrolled = gauge(
     'enrolled',
-    'People who had enrolled when the day began (UTC), or when the desk was started.',
+    'People who had enrolled when the day began (UTC), or when the server was started.',
   )
   const requests = instruments.gauge(
     'enrolment_last_day',
@@ -90,7 +90,7 @@ export function enrolmentGauges(instruments: Instruments) {
   )
   const provider = gauge(
     'provider_up',
-    'Whether the identity provider answers, and has not refused the desk in the last ten minutes. Bad: ' +
+    'Whether the identity provider answers, and has not refused the server in the last ten minutes. Bad: ' +
       'at 0, voters cannot log in.',
   )
   const mail = gauge(

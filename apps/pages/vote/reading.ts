@@ -93,7 +93,7 @@ export async function onlyElection(visit: Visit, voter: VotersClient): Promise<s
   // A meeting that waits for its next motion has no open election.
   const waiting = ready.filter(({ seriesId }) => seriesId !== undefined)
   const current = open.length > 0 ? [...open, ...waiting] : ready
-  // If the site has enrolment desks, list drafts too, because voters enrol before the election opens.
+  // If the site has enrolment servers, list drafts too, because voters enrol before the election opens.
   const live = visit.enrolments?.hasDesks === true ? all.filter(isBeforeCount) : current
   visit.elections = await withSeriesJoined(voter, live.length > 0 ? live : await cancelledLately(voter))
   return visit.elections.length === 1 ? visit.elections[0]?.uuid : undefined

@@ -147,7 +147,7 @@ async function exchangedByHand(stage: EnrolmentStage, code: string): Promise<Pag
   return page
 }
 
-/** Each browser's key is on the roll, and none is among the tickets that desks have with the names. */
+/** Each browser's key is on the roll, and none is among the tickets that servers have with the names. */
 async function assertHidden(
   { town }: EnrolmentStage,
   election: Enrolling,
@@ -182,7 +182,7 @@ async function votes(
   await atHeading(page, 'You have voted')
 }
 
-/** A site without enrolment desks offers the key file at its plain address, and after a refused letter. */
+/** A site without enrolment servers offers the key file at its plain address, and after a refused letter. */
 async function assertFileOffered(page: Page, address: string, letter: string, file: string): Promise<void> {
   await page.route('**/site.json', async (route) => {
     const response = await route.fetch()

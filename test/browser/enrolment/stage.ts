@@ -1,5 +1,5 @@
 /**
- * A town whose voters log in: a node with the voters' page, the enrolment desks of both registrars, a real
+ * A town whose voters log in: a node with the voters' page, the enrolment servers of both registrars, a real
  * identity provider, and a browser.
  */
 import { mkdirSync, writeFileSync } from 'node:fs'
@@ -56,11 +56,11 @@ export interface EnrolmentStage {
   readonly town: PagesTown
   readonly browser: Browser
   readonly provider: IdentityProvider
-  /** Ports at which the desks of the registrars listen when they run. */
+  /** Ports at which the servers of the registrars listen when they run. */
   readonly ports: readonly number[]
   /**
-   * Drafts an election, and opens its desks for an hour or until the given time. `exchange` is that field of
-   * the draft file.
+   * Drafts an election, and opens its servers for an hour or until the given time. `exchange` is that field
+   * of the draft file.
    */
   anElection(name: string, opensIn: string, closesAt?: number, exchange?: object): Promise<Enrolling>
   /** Ends everything, also after a test that failed. */
@@ -73,10 +73,10 @@ export interface Enrolling {
   /** The address of its start. */
   readonly address: string
   readonly desks: TestDesk[]
-  /** Opens the desks again after they were stopped. */
+  /** Opens the servers again after they were stopped. */
   openDesks(): Promise<void>
   /**
-   * Makes the roll of what the first desk has and of these letters, and publishes it with both registrars.
+   * Makes the roll of what the first server has and of these letters, and publishes it with both registrars.
    * With an exchange, it is the roll of tickets.
    */
   publishRoll(letters?: readonly string[]): Promise<void>

@@ -117,7 +117,7 @@ describe('enrolment in trouble', () => {
     await page.context().close()
   })
 
-  it('shows whose log-in it was, stores no name, and enrols again through the other desk', async () => {
+  it('shows whose log-in it was, stores no name, and enrols again through the other server', async () => {
     const { page } = await aBrowser(stage)
     await page.goto(election.address)
     await logIn(page, 'hal')
@@ -137,7 +137,7 @@ describe('enrolment in trouble', () => {
     await page.context().close()
   })
 
-  it('asks for a new log-in if the page was closed before a desk had the entry, and makes a new key', async () => {
+  it('asks for a new log-in if the page was closed before a server had the entry, and makes a new key', async () => {
     const { page } = await aBrowser(stage)
     await page.route(ENTRIES, () => new Promise(() => undefined))
     await page.goto(election.address)
@@ -165,8 +165,8 @@ describe('enrolment in trouble', () => {
     await atHeading(page, 'You are not enrolled')
     await page.getByText('The service where you log in does not answer').waitFor()
     await stage.provider.restart()
-    // The desk waits some seconds before it asks the provider again.
-    await until('the desk finds the provider', async () => {
+    // The server waits some seconds before it asks the provider again.
+    await until('the server finds the provider', async () => {
       await page.getByRole('button', TO_START).click()
       await page.getByRole('button', { name: 'Log in' }).click()
       await page.getByLabel('Name').or(page.getByRole('button', TO_START)).waitFor()
@@ -238,11 +238,11 @@ describe('enrolment in trouble', () => {
     await page.context().close()
   })
 
-  it('says that the desks are away, and asks again on request', async () => {
+  it('says that the servers are away, and asks again on request', async () => {
     const { page } = await aBrowser(stage)
     await page.route('**/enrolment.json', (route) => route.abort())
     await page.goto(election.address)
-    await page.getByText('The enrolment desks do not answer').waitFor()
+    await page.getByText('The enrolment servers do not answer').waitFor()
     await assertScreen(page, 'The park', 'desks-away')
     await page.unrouteAll()
     await page.getByRole('button', { name: 'Try again' }).click()
@@ -259,7 +259,7 @@ describe('enrolment in trouble', () => {
     await late.route(ENTRIES, (route) => route.abort())
     await late.goto(election.address)
     await logIn(late, 'fay')
-    await late.getByText('No enrolment desk answers.').waitFor()
+    await late.getByText('No enrolment server answers.').waitFor()
     const { page } = await aBrowser(stage)
     await page.goto(election.address)
     await logIn(page, 'fay')

@@ -1,5 +1,5 @@
 /**
- * The way of a voter from "Log in" to "You have voted": real nodes, desks and identity provider, and a
+ * The way of a voter from "Log in" to "You have voted": real nodes, servers and identity provider, and a
  * browser that is watched.
  */
 import assert from 'node:assert/strict'
@@ -87,7 +87,7 @@ async function enrolAndVote(stage: EnrolmentStage, skipTo: SkipPagesTo): Promise
   const plain = code.replaceAll('-', '')
   for (const one of sent)
     assert.ok(!one.includes(code) && !one.includes(plain), `the key was sent: ${one.slice(0, 200)}`)
-  // ID tokens begin like this. Only desks get the log-in.
+  // ID tokens begin like this. Only servers get the log-in.
   const nodes = sent.filter((one) => stage.town.pages.some((page) => one.startsWith(page)))
   assert.deepEqual(
     nodes.filter((one) => one.includes('eyJ')),

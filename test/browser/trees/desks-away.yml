@@ -1,6 +1,6 @@
 - main:
   - heading "The park" [level=1]
-  - paragraph: The enrolment desks do not answer, so you cannot enrol now.
+  - paragraph: The enrolment servers do not answer, so you cannot enrol now.
   - paragraph: Try again in a few minutes. If that does not help, call the office before enrolment ends.
   - button "Try again"
   - group: Rules and security of this vote

@@ -1,6 +1,6 @@
 /**
- * What enrolment desks read: entries of voters' devices, their settings and keys, and the evidence of other
- * desks.
+ * What enrolment servers read: entries of voters' devices, their settings and keys, and the evidence of other
+ * servers.
  */
 
 import { readEntry } from '../../../apps/enrolment/entries/entry.ts'
@@ -60,7 +60,7 @@ export function enrolmentDesks(): readonly Target[] {
     ),
     ofText(
       {
-        name: 'settings of an enrolment desk',
+        name: 'settings of an enrolment server',
         covers: 'apps/enrolment/settings.ts parseSettings',
         samples: [JSON.stringify(settings)],
       },
@@ -68,7 +68,7 @@ export function enrolmentDesks(): readonly Target[] {
     ),
     ofText(
       {
-        name: 'key of an enrolment desk',
+        name: 'key of an enrolment server',
         covers: 'apps/enrolment/key.ts parseEnrolmentKey',
         samples: [
           JSON.stringify({ kind: 'psephos enrolment desk', ...PLACE, ...key, privateKey: toHex(privateKey) }),
@@ -78,7 +78,7 @@ export function enrolmentDesks(): readonly Target[] {
     ),
     ofText(
       {
-        name: 'evidence of an enrolment desk',
+        name: 'evidence of an enrolment server',
         covers: 'apps/enrolment/evidence/file.ts parseHead',
         samples: [JSON.stringify({ ...evidence, key, providerKeys: [{ kty: 'RSA', n: 'AQ', e: 'AQAB' }] })],
       },

@@ -1,6 +1,6 @@
 /**
- * What a voter's device reads when voters log in: the answers of enrolment desks, and its own file beside the
- * credential.
+ * What a voter's device reads when voters log in: the answers of enrolment servers, and its own file beside
+ * the credential.
  */
 
 import { parseEnrolmentFile } from '../../../apps/cli/credentials/enrolment-file.ts'
@@ -23,7 +23,7 @@ export function logIns(): readonly Target[] {
   return [
     ofJson(
       {
-        name: 'notice of an enrolment desk',
+        name: 'notice of an enrolment server',
         covers: 'client/enrolment/answers.ts parseNotice',
         samples: [aNotice(PLACE), aNotice(PLACE, { contact: 'the hall', desks: ['https://a.example/'] })],
       },

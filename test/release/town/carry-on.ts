@@ -75,7 +75,7 @@ async function exchange(stage: Stage, ids: Ids, setHour: SetHour): Promise<void>
   setHour(7.9)
   const hasCast = async (): Promise<true | undefined> =>
     /state="on-board"\} 2/.test(await (await fetch(`${addressOf('metrics')}metrics`)).text()) || undefined
-  await until('the enrolment desk casts the ballots of the exchange', hasCast)
+  await until('the enrolment server casts the ballots of the exchange', hasCast)
   setHour(8.5)
   await stage.reach(HOME, 'tallied', ids.lettersExchange, ids.logInExchange)
   const names = ['letters', 'logIn'] as const

@@ -1,6 +1,7 @@
 /**
- * A town with one validator, a notary as a second trustee, a clerk's desk and an enrolment desk. `prepare.ts`
- * leads it to hour 4, when elections of each kind are open. `carry-on.ts` leads them to their results.
+ * A town with one validator, a notary as a second trustee, a clerk's desk and an enrolment server.
+ * `prepare.ts` leads it to hour 4, when elections of each kind are open. `carry-on.ts` leads them to their
+ * results.
  */
 import { atHour } from '../../support/basics/shifted-clock.ts'
 

@@ -166,7 +166,7 @@ export async function workAtTheDesk(
   return { plain: election, unpublished: await aDraftAtTheDesk(browser, { name: 'unpublished' }) }
 }
 
-/** Ada and Ben log in at the enrolment desk. */
+/** Ada and Ben log in at the enrolment server. */
 async function enrolByLogIn(stage: Stage, { logIn }: Ids): Promise<void> {
   const provider = await theProvider()
   try {

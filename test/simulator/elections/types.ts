@@ -27,7 +27,7 @@ export interface Setting {
   readonly trustees: TrusteeSet
   /** Some voters vote on paper. */
   readonly hasPaper: boolean
-  /** Voters log in at enrolment desks. */
+  /** Voters log in at enrolment servers. */
   readonly hasLogIn: boolean
   /** The exchange has two groups, each with a reserve. All voters are in the first group. */
   readonly hasGroups: boolean
@@ -68,9 +68,9 @@ export interface Plan extends Setting {
   readonly tricks: readonly { readonly name: string; readonly role: Role }[]
 }
 
-/** What the desks hold, and how a party gets another entry. */
+/** What the enrolment servers hold, and how a party gets another entry. */
 export interface Enrolment {
-  /** The entries of each desk, by its name. */
+  /** The entries of each server, by its name. */
   readonly books: Map<string, readonly Entry[]>
   /** The roll of letters that a registrar brings without a register. */
   letters?: readonly RollEntry[]
@@ -93,7 +93,7 @@ export interface Play {
   proposes?(candidates: readonly Decoded[]): readonly Decoded[]
   /** Returns a trustee's envelopes in place of those that `seal` makes. */
   seals?(job: SealJob, seal: (job: SealJob) => Uint8Array): Uint8Array
-  /** Changes what the enrolment desks hold, before the registrars merge it. */
+  /** Changes what the enrolment servers hold, before the registrars merge it. */
   enrols?(enrolment: Enrolment): void | Promise<void>
 }
 

@@ -1,4 +1,4 @@
-/** An enrolment desk for tests of devices: an HTTP server on this machine that answers as the test says. */
+/** An enrolment server for tests of devices: an HTTP server on this machine that answers as the test says. */
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
@@ -34,7 +34,7 @@ export interface AnsweringDesk {
   close(): void
 }
 
-/** Without `readsForms`, the desk refuses a form as those of earlier releases do. */
+/** Without `readsForms`, the server refuses a form as those of earlier releases do. */
 export async function startAnsweringDesk(answers: DeskAnswers, readsForms = true): Promise<AnsweringDesk> {
   const server = createServer(async (request, response) => {
     const sent = await buffer(request)
@@ -59,7 +59,7 @@ export async function startAnsweringDesk(answers: DeskAnswers, readsForms = true
   }
 }
 
-/** Returns a desk's key, signed by a registrar of the test networks. */
+/** Returns a server's key, signed by a registrar of the test networks. */
 export function aDeskKey(
   { network, election }: DeskPlace,
   registrar = 'registrar 1',
@@ -80,7 +80,7 @@ export function aReceipt(
   return { ...signed, key: aDeskKey({ network, election }), signature, ...changes }
 }
 
-/** Returns the notice of a desk that accepts entries for an hour. */
+/** Returns the notice of a server that accepts entries for an hour. */
 export function aNotice({ network, election }: DeskPlace, changes: Partial<DeskNotice> = {}): DeskNotice {
   const now = Date.now()
   return {

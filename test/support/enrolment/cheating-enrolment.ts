@@ -1,7 +1,7 @@
 /**
- * Plays an enrolment with two real desks and a third one that cheats. Ada and Ben are honest. Eve and Max
- * help the third desk, which sees every entry and always confirms it. If a voter logs in at that desk, it can
- * also have an earlier token for the voter's nonce, and further log-ins in the voter's name.
+ * Plays an enrolment with two real servers and a third one that cheats. Ada and Ben are honest. Eve and Max
+ * help the third server, which sees every entry and always confirms it. If a voter logs in at that server, it
+ * can also have an earlier token for the voter's nonce, and further log-ins in the voter's name.
  */
 import { join } from 'node:path'
 import { decodeJwt } from 'jose'
@@ -32,7 +32,7 @@ import { aDeskKey } from './enrolment-desk.ts'
 import { DESKS, type TestEnrolment, type TestTicket } from './merged-desks.ts'
 
 /**
- * One step of the scenario. `to` lists the honest desks that get an entry; `source` counts back from a
+ * One step of the scenario. `to` lists the honest servers that get an entry; `source` counts back from a
  * voter's last entry.
  */
 export type Step =
@@ -60,13 +60,13 @@ export interface Plan {
   /** Whether devices use both groups of weight 1, and their reserves. */
   readonly hasReserves?: boolean
   readonly steps: readonly Step[]
-  /** The third desk's file for the clerks who sign. */
+  /** The third server's file for the clerks who sign. */
   readonly file: readonly Line[]
   /** Its file for a clerk who then looks for the names on their roll. */
   readonly otherFile?: readonly Line[] | undefined
 }
 
-/** An entry that the third desk has seen, counted back from the last one, with a date of its choice. */
+/** An entry that the third server has seen, counted back from the last one, with a date of its choice. */
 interface Line {
   readonly entry: number
   readonly at: number
@@ -77,9 +77,9 @@ export interface Try {
   readonly name: string
   readonly keys: readonly string[]
   readonly weight: number
-  /** The number of honest desks that gave a receipt. With one, the device says "You are enrolled". */
+  /** The number of honest servers that gave a receipt. With one, the device says "You are enrolled". */
   readonly receipts: number
-  /** Whether an honest desk still has the entry at the end. */
+  /** Whether an honest server still has the entry at the end. */
   readonly isKept: boolean
 }
 
@@ -106,7 +106,7 @@ const fromLast = <T>(all: readonly T[], back: number): T | undefined => all.at(-
 /** Ballots are slow to make, so all plays of a town draw the same tickets. */
 const TICKETS = new WeakMap<TestEnrolment, Map<string, TestTicket>>()
 
-/** Plays the steps, and merges the files of the three desks. */
+/** Plays the steps, and merges the files of the three servers. */
 export async function play(town: TestEnrolment, plan: Plan): Promise<Outcome> {
   const world = new World(town, plan)
   await world.restart()
@@ -136,7 +136,7 @@ class World {
     this.#signers = DESKS.map((name) => aDeskKey(network, election, privateKeyOf(name), 1e7))
   }
 
-  /** Starts the honest desks with the current list. */
+  /** Starts the honest servers with the current list. */
   async restart(): Promise<void> {
     const people = new People(this.#voters(), this.#terms.person, false)
     const keys = new ProviderKeys([this.#town.providerKey])

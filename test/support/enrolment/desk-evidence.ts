@@ -1,5 +1,6 @@
 /**
- * Writes the evidence of an enrolment desk without running one. Its people log in at a provider of the test.
+ * Writes the evidence of an enrolment server without running one. Its people log in at a provider of the
+ * test.
  */
 import { generateKeyPairSync } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
@@ -20,7 +21,7 @@ import { anExchangedEntry, anOpenEntry } from './log-in-entries.ts'
 const ISSUER = 'https://login.example/'
 
 /**
- * Writes the evidence that a registrar's desk has after these people have logged in. Their e-mail addresses
+ * Writes the evidence that a registrar's server has after these people have logged in. Their e-mail addresses
  * look like `ada@x.example`. `exchanges` holds the Belenios JSON of the election's exchanges.
  */
 export async function someEvidence(

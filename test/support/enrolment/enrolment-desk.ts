@@ -1,6 +1,6 @@
 /**
- * An enrolment desk in the process of a test, for an election without an exchange unless the test gives one.
- * It needs only an identity provider.
+ * An enrolment server in the process of a test, for an election without an exchange unless the test gives
+ * one. It needs only an identity provider.
  */
 import { createHash } from 'node:crypto'
 import { freePorts } from '../../../apps/cli/ports.ts'
@@ -35,9 +35,9 @@ export interface TestDeskOptions extends Partial<Omit<EnrolmentOptions, 'setting
   readonly written?: object
   readonly settings?: Partial<EnrolmentSettings>
   readonly dependencies?: Partial<EnrolmentDependencies>
-  /** The port of the desk, if the test must know it before. */
+  /** The port of the server, if the test must know it before. */
   readonly port?: number
-  /** Ports of the other desks of the election. */
+  /** Ports of the other servers of the election. */
   readonly others?: readonly number[]
 }
 
@@ -49,7 +49,9 @@ export interface TestDesk extends RunningEnrolmentServer {
   readonly log: readonly string[]
 }
 
-/** Starts a desk that is open for an hour. Its number among the desks, from 1, follows from its client id. */
+/**
+ * Starts a server that is open for an hour. Its number among the servers, from 1, follows from its client id.
+ */
 export async function anEnrolmentDesk(options: TestDeskOptions): Promise<TestDesk> {
   const {
     provider,
@@ -108,7 +110,7 @@ export async function anEnrolmentDesk(options: TestDeskOptions): Promise<TestDes
   return { ...desk, log }
 }
 
-/** Returns a desk's key, signed by a registrar. */
+/** Returns a server's key, signed by a registrar. */
 export function aDeskKey(
   network: string,
   election: string,

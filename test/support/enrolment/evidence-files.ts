@@ -1,4 +1,4 @@
-/** Rewrites and merges the files of evidence of enrolment desks. */
+/** Rewrites and merges the files of evidence of enrolment servers. */
 
 import { createHash } from 'node:crypto'
 import { writeFile } from 'node:fs/promises'
@@ -38,7 +38,9 @@ export type HeadChanges = Partial<Omit<EvidenceHead, 'terms' | 'exportedAt'>> & 
   readonly exportedAt?: number | undefined
 }
 
-/** Writes a file with these lines of entries, and signs it as the desk of the registrar with this number. */
+/**
+ * Writes a file with these lines of entries, and signs it as the server of the registrar with this number.
+ */
 export function signedFile(
   number: number,
   head: { readonly terms: Terms },
@@ -56,7 +58,7 @@ export function signedFile(
   return Buffer.from(`${text}${JSON.stringify({ entries: entries.length, signature })}\n`)
 }
 
-/** Makes a file into that of one desk among three. With `people`, only their e-mail addresses stay. */
+/** Makes a file into that of one server among three. With `people`, only their e-mail addresses stay. */
 export function fileOf(
   number: number,
   file: Uint8Array,
@@ -72,7 +74,7 @@ export function fileOf(
   return signedFile(number, head, lines.filter(stays))
 }
 
-/** Makes the file of a registrar's desk with the entries of some people in `all`. */
+/** Makes the file of a registrar's server with the entries of some people in `all`. */
 export function partOf(
   all: Uint8Array,
   number: number,
@@ -91,7 +93,7 @@ export function mergeFiles(files: readonly Uint8Array[], list: string): Promise<
   })
 }
 
-/** Merges the files of the three desks of the shared enrolment for this list of voters. */
+/** Merges the files of the three servers of the shared enrolment for this list of voters. */
 export function mergeDesks(
   list: string,
   contents: (desk: string, index: number) => DeskContents,

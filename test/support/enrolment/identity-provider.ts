@@ -25,7 +25,7 @@ export interface IdentityProvider {
   /** Its address, which is also the issuer of its tokens. */
   readonly issuer: string
   /**
-   * Names of programs that may use it. All have {@link CLIENT_SECRET}, and a desk on any port of 127.0.0.1
+   * Names of programs that may use it. All have {@link CLIENT_SECRET}, and a server on any port of 127.0.0.1
    * that gets the answer at `/logged-in`.
    */
   readonly clients: readonly string[]

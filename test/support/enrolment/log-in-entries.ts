@@ -1,5 +1,5 @@
 /**
- * Builds the entries that a voter's device hands in at enrolment desks, without a network. An entry has a
+ * Builds the entries that a voter's device hands in at enrolment servers, without a network. An entry has a
  * log-in, and a ticket for the election or for each of its exchanges.
  */
 

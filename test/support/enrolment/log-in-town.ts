@@ -1,6 +1,6 @@
 /**
- * A town whose voters log in: files of three enrolment desks, a real identity provider, and a network of one
- * peer.
+ * A town whose voters log in: files of three enrolment servers, a real identity provider, and a network of
+ * one peer.
  */
 import { strict as assert } from 'node:assert'
 import { writeFileSync } from 'node:fs'
@@ -32,9 +32,9 @@ export interface LogInTown {
   readonly addresses: readonly string[]
   /** Runs a command of `psephos enrolment`. It must succeed. */
   readonly enrolment: (...args: readonly string[]) => Promise<CommandRun>
-  /** Runs a desk, by its number from 1, while `use` runs. */
+  /** Runs a server, by its number from 1, while `use` runs. */
   readonly open: (desks: readonly number[], use: () => Promise<void>) => Promise<void>
-  /** Enrols a voter at some desks, and returns their answers. `more` adds to the token's claims. */
+  /** Enrols a voter at some servers, and returns their answers. `more` adds to the token's claims. */
   readonly enrol: (name: string, desks: readonly number[], more?: object) => Promise<readonly number[]>
 }
 
@@ -128,7 +128,7 @@ confirmation: post
   })
 }
 
-/** Waits until a desk answers. */
+/** Waits until a server answers. */
 export async function untilOpen(address: string): Promise<void> {
   for (;;) {
     const answer = await fetch(address).catch(() => undefined)

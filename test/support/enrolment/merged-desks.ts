@@ -1,5 +1,6 @@
 /**
- * Three enrolment desks of an election with exchanges, as files of evidence, and the voters' entries in them.
+ * Three enrolment servers of an election with exchanges, as files of evidence, and the voters' entries in
+ * them.
  */
 import { generateKeyPairSync } from 'node:crypto'
 import { join } from 'node:path'
@@ -32,7 +33,7 @@ export interface TestTicket {
   readonly code?: string
 }
 
-/** The contents of a desk's evidence. */
+/** The contents of a server's evidence. */
 export interface DeskContents {
   readonly entries: readonly Entry[]
   readonly head?: Partial<EvidenceHead>
@@ -48,7 +49,7 @@ export interface TestEnrolment {
   ticket(number: number): TestTicket
   /** An entry with a real log-in of `name@x.example`. Tickets with a code get a proof. */
   entry(name: string, tickets: readonly TestTicket[], claims?: object): Promise<Entry>
-  /** Writes the evidence of a registrar's desk, and returns its path. */
+  /** Writes the evidence of a registrar's server, and returns its path. */
   evidence(directory: string, registrar: string, contents: DeskContents): Promise<string>
 }
 

@@ -5,10 +5,10 @@ import { writeTime } from '../../../apps/pages/parts/times.ts'
 import type { State } from '../../../apps/pages/vote/enrolment/state.ts'
 import { memoryKeys } from './page-parts.ts'
 
-/** Returns the address of the desk with this name. */
+/** Returns the address of the server with this name. */
 export const addressOf = (name: string): string => `https://${name}.example/`
 
-/** Creates the state for the draft `election` on a site with these desks. */
+/** Creates the state for the draft `election` on a site with these servers. */
 export function aState(names: readonly string[], client: object): State {
   const words = new Proxy({}, { get: (_, name) => () => name })
   return {

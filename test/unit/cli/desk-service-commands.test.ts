@@ -1,5 +1,5 @@
 /**
- * `psephos enrolment`, from the desk's key to the roll, with three desks, a real identity provider and a
+ * `psephos enrolment`, from the server's key to the roll, with three servers, a real identity provider and a
  * network of one peer.
  */
 import { strict as assert } from 'node:assert'

@@ -1,4 +1,4 @@
-/** What the commands of an enrolment desk say about its confirmations by e-mail. */
+/** What the commands of an enrolment server say about its confirmations by e-mail. */
 import { strict as assert } from 'node:assert'
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { setTimeout as wait } from 'node:timers/promises'

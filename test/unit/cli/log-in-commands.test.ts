@@ -1,5 +1,5 @@
 /**
- * A voter who enrols by `psephos credentials enrol --log-in`, with desks that the test answers for, and a
+ * A voter who enrols by `psephos credentials enrol --log-in`, with servers that the test answers for, and a
  * browser that only follows redirects.
  */
 import { strict as assert } from 'node:assert'
@@ -32,7 +32,7 @@ const { uuid } = ENROLLED
 interface Town extends DeskPlace {
   readonly chain: TestChain
   readonly path: (name: string) => string
-  /** Enrols with the credential `mine.txt`, at this desk. */
+  /** Enrols with the credential `mine.txt`, at this server. */
   readonly enrol: (
     desk: string | readonly string[],
     browser?: Browser,
@@ -44,7 +44,7 @@ interface Town extends DeskPlace {
 /** Opens the address that the command prints. */
 type Browser = (door: string, stop: () => void) => Promise<void>
 
-/** Follows the redirect of the desk, and does what the page of the command does there. */
+/** Follows the redirect of the server, and does what the page of the command does there. */
 const logIn: Browser = async (door) => {
   const location = (await fetch(door, { redirect: 'manual' })).headers.get('location') ?? ''
   const { origin, pathname, hash } = new URL(location)
@@ -114,7 +114,7 @@ async function runWithBrowser(
   return { exitCode, stdout, stderr }
 }
 
-/** A desk that stores entries in `entries`, and whose provider logs everybody in. */
+/** A server that stores entries in `entries`, and whose provider logs everybody in. */
 function aDesk(place: DeskPlace, entries: Entry[], changes: Parameters<typeof aNotice>[1] = {}): DeskAnswers {
   return (path, entry) => {
     const url = new URL(path, 'http://desk')
@@ -224,7 +224,7 @@ describe('psephos credentials enrol --log-in', () => {
       assert.equal(entries.length, 1)
     }))
 
-  it('takes a nonce that one desk has seen to no other desk, and keeps its credential', () =>
+  it('takes a nonce that one server has seen to no other server, and keeps its credential', () =>
     inTown([], async (town) => {
       const nonces: (string | null)[] = []
       const browser =
@@ -252,7 +252,7 @@ describe('psephos credentials enrol --log-in', () => {
         withDesk(aDesk(town, entries, { desks: [other] }), town.enrol),
       )
       assert.notEqual(failed.exitCode, 0)
-      assert.match(failed.stderr, /only 1 desk of the 2 that are needed/)
+      assert.match(failed.stderr, /only 1 server of the 2 that are needed/)
       const first = readFileSync(town.path('mine.txt'), 'utf8')
       const run = await withDesk(aDesk(town, entries), town.enrol)
       assert.equal(run.exitCode, 0, run.stderr)
@@ -314,7 +314,7 @@ describe('psephos credentials enrol --log-in', () => {
       assert.match(run.stderr, /not-on-list: no name on the list of voters matches your log-in.*21 0555 0100/)
     }))
 
-  it('makes nothing before enrolment begins, after it has ended, and at the desk of another election', () =>
+  it('makes nothing before enrolment begins, after it has ended, and at the server of another election', () =>
     inTown([], async (town) => {
       const wrong = [
         [{ opensAt: Date.now() + 600_000 }, /not-enrolling: enrolment begins on/],
@@ -331,7 +331,7 @@ describe('psephos credentials enrol --log-in', () => {
       }
     }))
 
-  it('goes on to the next desk if a notice has a time that no calendar has', () =>
+  it('goes on to the next server if a notice has a time that no calendar has', () =>
     inTown([], async (town) => {
       const notice = JSON.stringify(aNotice(town, { closesAt: 7 })).replace(
         '"closesAt":7',
@@ -345,7 +345,7 @@ describe('psephos credentials enrol --log-in', () => {
       assert.equal(entries.length, 1, run.stderr)
     }))
 
-  it('takes the next desk after a run in which the log-in never ended', () =>
+  it('takes the next server after a run in which the log-in never ended', () =>
     inTown([], async (town) => {
       const doors: string[] = []
       const stopping: Browser = async (door, stop) => {
@@ -360,7 +360,7 @@ describe('psephos credentials enrol --log-in', () => {
       )
     }))
 
-  it('does not hand in at each of a flood of addresses that a desk names', () =>
+  it('does not hand in at each of a flood of addresses that a server names', () =>
     inTown([], async (town) => {
       const entries: Entry[] = []
       const good = aDesk(town, entries)

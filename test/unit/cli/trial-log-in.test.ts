@@ -11,7 +11,7 @@ const ACCOUNTS = {
 }
 
 describe('psephos enrolment check --log-in', () => {
-  it('shows claims and verdict with and without a running desk, and enrols no one', () =>
+  it('shows claims and verdict with and without a running server, and enrols no one', () =>
     inLogInTown(async ({ path, network, enrolment, open }) => {
       const key = ['--key', path('registrar-1.key'), '--out', path('desk-1.key')]
       await enrolment('key', LOG_IN_ELECTION, ...key, ...network)

@@ -1,6 +1,6 @@
 /**
- * How a device hands an entry in at enrolment desks that answer, refuse, lie or are dead. The desks are HTTP
- * servers on this machine.
+ * How a device hands an entry in at enrolment servers that answer, refuse, lie or are dead. The servers are
+ * HTTP servers on this machine.
  */
 import { strict as assert } from 'node:assert'
 import { askStanding, handInAt, readDesk } from '../../../client/enrolment/desks.ts'
@@ -52,7 +52,7 @@ const receipt = (entry: Entry, changes: Partial<EntryReceipt> = {}): EntryReceip
   aReceipt(PLACE, entry, { key: deskKey(), ...changes })
 const NOTICE = aNotice(PLACE, { desks: ['https://a.example/'] })
 
-describe('enrolment desks', () => {
+describe('enrolment servers', () => {
   it('get an entry all at once, and each answers for itself', async () => {
     const got: (Entry | undefined)[] = []
     const good: DeskAnswers = (path, entry) => {
@@ -87,7 +87,7 @@ describe('enrolment desks', () => {
     const wrong: readonly (readonly [string, (entry: Entry) => EntryReceipt])[] = [
       ['it is for other tickets', (entry) => receipt(entry, { tickets: ticketsHash([]) })],
       ['its signature is wrong', (entry) => ({ ...receipt(entry), time: 999 })],
-      ['the key of its desk had expired', (entry) => receipt(entry, { time: 2001 })],
+      ['the key of its server had expired', (entry) => receipt(entry, { time: 2001 })],
       ['no registrar of this election', (entry) => receipt(entry, { key: deskKey('registrar 2') })],
       ['no registrar has signed the key', (entry) => receipt(entry, { key: { ...deskKey(), until: 3000 } })],
     ]
@@ -109,9 +109,9 @@ describe('enrolment desks', () => {
       answers.map((answer) => (path) => (path === '/desk/enrolment.json' ? [200, answer] : [404, {}])),
       async ([good, other, newer, none]) => {
         assert.deepEqual(await readDesk(good!, NETWORK), NOTICE)
-        await assert.rejects(readDesk(other!, NETWORK), /a desk of network 00/)
+        await assert.rejects(readDesk(other!, NETWORK), /a server of network 00/)
         await assert.rejects(readDesk(newer!, NETWORK), /version 2/)
-        await assert.rejects(readDesk(none!, NETWORK), /no enrolment desk/)
+        await assert.rejects(readDesk(none!, NETWORK), /no enrolment server/)
       },
     )
   })

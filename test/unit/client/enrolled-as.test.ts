@@ -1,4 +1,4 @@
-/** A device shows the name under which most desks have enrolled it. */
+/** A device shows the name under which most servers have enrolled it. */
 
 import { strict as assert } from 'node:assert'
 import { sayEnrolledAs } from '../../../apps/cli/credentials/hand-in.ts'
@@ -21,16 +21,16 @@ import { privateKeyOf } from '../../support/ledger/ledger-builders.ts'
 
 const LIST = 'name,votes,email\nAda,5,ada@x.example\nMax,1,max@x.example\n'
 
-// The third desk cheats. It gives Ada's device the token of its helper Max, or lies about an honest log-in.
-describe('the name in the receipts: a device whose log-in a desk can have swapped', () => {
+// The third server cheats. It gives Ada's device the token of its helper Max, or lies about an honest log-in.
+describe('the name in the receipts: a device whose log-in a server can have swapped', () => {
   let handIn: (answers: readonly unknown[]) => Promise<HandedIn>
-  /** The answers of the three desks to the device's entry, which has Max's token. */
+  /** The answers of the three servers to the device's entry, which has Max's token. */
   let honest: Awaited<ReturnType<EnrolmentServer['enter']>>[]
   /** The same with Ada's token. */
   let forAda: typeof honest
   /** The answers to an entry with other tickets, as if the device's token had been made for it. */
   let forOtherTickets: typeof honest
-  /** The answer of the third desk with a name of its own making. */
+  /** The answer of the third server with a name of its own making. */
   let lie: unknown
 
   before(async () => {
@@ -68,7 +68,7 @@ describe('the name in the receipts: a device whose log-in a desk can have swappe
     }
   })
 
-  it('learns whose log-in it has handed in, whatever one desk says', async () => {
+  it('learns whose log-in it has handed in, whatever one server says', async () => {
     const handed = await handIn([lie, honest[0], honest[1]])
     assert.deepEqual(handed.enrolledAs, { name: 'Max', votes: '1' })
     assert.doesNotMatch(JSON.stringify(handed.receipts), /Max|person/, 'devices store the receipts')
@@ -77,7 +77,7 @@ describe('the name in the receipts: a device whose log-in a desk can have swappe
     assert.match(lines.join('\n'), /name of Max\. Number of votes: 1\.\nIf that is not you/)
   })
 
-  it('shows no name that only one desk gives, also beside the receipts of others', async () => {
+  it('shows no name that only one server gives, also beside the receipts of others', async () => {
     const copies = honest.map((answer) => ({ ...answer, person: { ...answer.person, name: 'Ada' } }))
     const moved = honest.map((answer, i) => ({ ...answer, person: forAda[i]!.person }))
     const handed = await handIn([lie, lie, ...copies, ...moved, honest[0]])
@@ -85,17 +85,17 @@ describe('the name in the receipts: a device whose log-in a desk can have swappe
     assert.equal(handed.hasMajority, true)
   })
 
-  it('shows no name that the desks have signed for its token, but for other tickets', async () => {
+  it('shows no name that the servers have signed for its token, but for other tickets', async () => {
     assert.equal((await handIn(forOtherTickets)).enrolledAs, 'unconfirmed')
   })
 
-  it("gets a desk's refusal as one short line, which cannot push the error off a screen", async () => {
+  it("gets a server's refusal as one short line, which cannot push the error off a screen", async () => {
     const message = `no${'\u2800'.repeat(100)}\n\nYour entry is in the name of Ada.${'.'.repeat(9000)}`
     const { refusals } = await handIn([{ code: 'unknown', message }])
     assert.match(refusals[0]!.message, /^no Your entry is in the name of Ada\.{1,300}$/)
   })
 
-  it('still enrols but warns if no receipt comes with a name, from older desks or passed on by a cheat', async () => {
+  it('still enrols but warns if no receipt comes with a name, from older servers or passed on by a cheat', async () => {
     const handed = await handIn(honest.map(({ person: _, ...receipt }) => receipt))
     assert.deepEqual([handed.hasMajority, handed.enrolledAs], [true, 'unconfirmed'])
   })

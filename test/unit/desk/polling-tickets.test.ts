@@ -29,7 +29,7 @@ const REGISTRARS = { registrars: ['registrar 1', 'registrar 2'].map(keyOf) }
 
 /**
  * Holds the exchange and opens the election. The desk has the register of the exchange, as it is made from
- * the evidence of enrolment desks.
+ * the evidence of enrolment servers.
  */
 async function anOpenVote({ chain, folder }: DeskScene): Promise<void> {
   const credentials = holdExchange(chain, { voters: PEOPLE.length, draft: REGISTRARS })

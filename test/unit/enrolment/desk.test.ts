@@ -1,4 +1,4 @@
-/** An enrolment desk with a real identity provider, as voters' devices use it. */
+/** An enrolment server with a real identity provider, as voters' devices use it. */
 import assert from 'node:assert/strict'
 import { generateKeyPairSync } from 'node:crypto'
 import { EventEmitter, once } from 'node:events'
@@ -29,10 +29,10 @@ Di Ortiz,shared@athens.example,4
 `
 const BACK = 'http://127.0.0.1:4711/done?election=1'
 
-describe('an enrolment desk', () => {
+describe('an enrolment server', () => {
   let provider: IdentityProvider
   let desk: TestDesk
-  /** The second at which the test's desk had started. Enrolment began at least a minute before. */
+  /** The second at which the test's server had started. Enrolment began at least a minute before. */
   let now: number
   before(async () => {
     provider = await anIdentityProvider({
@@ -181,7 +181,7 @@ describe('an enrolment desk', () => {
     assert.equal(await enter(open.with(unsigned)), '401 token-invalid')
   })
 
-  it('takes a log-in at another desk of the election', async () => {
+  it('takes a log-in at another server of the election', async () => {
     const other = await anEnrolmentDesk({ provider, voters: VOTERS, others: [1] })
     const open = anOpenEntry(other.terms)
     const token = await provider.token({ email: 'bo@athens.example', aud: 'desk-2', nonce: open.nonce })

@@ -1,4 +1,4 @@
-/** An enrolment desk whose election has exchanges: from the log-ins to the credentials that come out. */
+/** An enrolment server whose election has exchanges: from the log-ins to the credentials that come out. */
 import { strict as assert } from 'node:assert'
 import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -44,7 +44,7 @@ interface Scene {
   readonly client: Client
   readonly provider: IdentityProvider
   readonly directory: string
-  /** Starts a desk with the entries that it had. */
+  /** Starts a server with the entries that it had. */
   readonly open: () => Promise<TestDesk>
   /** Logs a voter in, and returns the private credential that only the device has. */
   readonly enrol: (desk: TestDesk, name: string) => Promise<PreparedLogIn>
@@ -93,7 +93,7 @@ function withExchanges(
       const claims = { email: `${name}@x.example`, aud: 'desk-1', nonce: prepared.nonce }
       const entry = { entry: prepared.entry, token: await provider.token(claims), desks: [desk.address] }
       const { refusals } = await client.handIn(entry)
-      // The desk of the test has a key from a registrar that is none of this election.
+      // The server of the test has a key from a registrar that is none of this election.
       assert.deepEqual(
         refusals.map(({ code }) => code),
         ['receipt-invalid'],
@@ -108,7 +108,7 @@ function withExchanges(
   })
 }
 
-/** Merges the evidence of one desk. */
+/** Merges the evidence of one server. */
 async function merged(desk: TestDesk, path: string): Promise<Merged> {
   const key = aDeskKey(desk.terms.network, ENROLLED.uuid, privateKeyOf('registrar 1'), 4e12)
   await writeEvidence(path, { terms: desk.terms, electionName: 'E', registrar: 'R' }, desk.book, key)
@@ -133,7 +133,7 @@ async function until(isTrue: () => Promise<boolean> | boolean): Promise<void> {
   while (!(await isTrue())) await wait(50)
 }
 
-describe('an enrolment desk for an election with exchanges', () => {
+describe('an enrolment server for an election with exchanges', () => {
   it('makes a roll for each exchange, and hands in all ballots when they open, also of a reserve', () =>
     withExchanges(async ({ chain, client, directory, open, enrol }) => {
       const desk = await open()
@@ -147,7 +147,7 @@ describe('an enrolment desk for an election with exchanges', () => {
       openExchange(chain, SINGLE, rolls)
       openExchange(chain, DOUBLE_RESERVE, rolls)
       extend(chain, [], SINGLE.opensAt)
-      // A desk that starts now has the same terms, although one exchange is open and another one abandoned.
+      // A server that starts now has the same terms, although one exchange is open and another one abandoned.
       const now = await readFacts(client, ENROLLED.uuid)
       assert.deepEqual(now?.exchanges, desk.terms.exchanges)
       const restarted = await open()

@@ -1,4 +1,4 @@
-/** What an enrolment desk logs, and what it tells people by e-mail. */
+/** What an enrolment server logs, and what it tells people by e-mail. */
 import { strict as assert } from 'node:assert'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { MailSettings } from '../../../apps/enrolment/serving/mail-settings.ts'
@@ -18,7 +18,7 @@ import { aMailServer, refusal, type TestMailServer } from '../../support/office/
 const VOTERS = 'name,email\nAda Nguyen,ada@athens.example\nBo Lund,bo@athens.example\nCy Ortiz,\n'
 const NAMES = ['Ada', 'Nguyen', 'Bo Lund', 'Ortiz', 'athens.example', 'sub-of-ada', 'Mozilla', '127.0.0.1']
 
-describe('an enrolment desk', () => {
+describe('an enrolment server', () => {
   let provider: IdentityProvider
   let mails: TestMailServer
   before(async () => {

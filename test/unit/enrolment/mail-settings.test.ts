@@ -1,4 +1,4 @@
-/** The settings of an enrolment desk for its e-mails: OAuth, and the office's own texts. */
+/** The settings of an enrolment server for its e-mails: OAuth, and the office's own texts. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -25,7 +25,7 @@ describe('the confirmation of an entry that replaced another', () => {
   })
 })
 
-describe('OAuth in the settings of an enrolment desk', () => {
+describe('OAuth in the settings of an enrolment server', () => {
   it('is set as the manual shows', () => {
     assert.deepEqual(serverOf(MICROSOFT).oauth, {
       kind: 'microsoft',

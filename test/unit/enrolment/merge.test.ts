@@ -1,4 +1,4 @@
-/** The rolls that registrars make from the evidence of several desks, some of which cheat. */
+/** The rolls that registrars make from the evidence of several servers, some of which cheat. */
 import { strict as assert } from 'node:assert'
 import { generateKeyPairSync } from 'node:crypto'
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
@@ -67,8 +67,8 @@ async function anEntry(name: string, at = 2000, provider = PROVIDER, credential?
   return open.with(await provider.sign(name, open.nonce, at))
 }
 
-describe('the merged evidence of several desks', () => {
-  /** Writes the evidence of a desk that has these entries, and returns its file. */
+describe('the merged evidence of several servers', () => {
+  /** Writes the evidence of a server that has these entries, and returns its file. */
   const evidence = async (
     directory: string,
     registrar: string,
@@ -89,7 +89,7 @@ describe('the merged evidence of several desks', () => {
   const faultsOf = ({ faults }: Merged): readonly unknown[] =>
     faults.map(({ code, desk, people }) => [code, ...(desk === undefined ? [] : [desk]), ...people])
 
-  it('T42 has everybody whom one desk knows, and names who is missing elsewhere', () =>
+  it('T42 has everybody whom one server knows, and names who is missing elsewhere', () =>
     inTemporaryDirectory(async (directory) => {
       const [ada, bo, cy] = await Promise.all(['Ada', 'Bo', 'Cy'].map((name) => anEntry(name)))
       const files = [
@@ -105,7 +105,7 @@ describe('the merged evidence of several desks', () => {
       assert.deepEqual(await mergeEvidence(files.toReversed(), VOTERS), merged)
     }))
 
-  it('T42 has nobody whom a desk invented, not even with a key of its own', () =>
+  it('T42 has nobody whom a server invented, not even with a key of its own', () =>
     inTemporaryDirectory(async (directory) => {
       const forger = aProvider()
       const ada = await anEntry('Ada')
@@ -124,7 +124,7 @@ describe('the merged evidence of several desks', () => {
       ])
     }))
 
-  it('T42 has the right people although one desk drops entries, another one adds some, and the third is dead', () =>
+  it('T42 has the right people although one server drops entries, another one adds some, and the third is dead', () =>
     inTemporaryDirectory(async (directory) => {
       const forger = aProvider()
       const [ada, bo] = [await anEntry('Ada'), await anEntry('Bo')]
@@ -167,7 +167,7 @@ describe('the merged evidence of several desks', () => {
         await anEntry('Bo', 2000, PROVIDER, credential),
       ]
       const late = [await anEntry('Cy', 999), await anEntry('Cy', 9001), await anEntry('Di')]
-      // A desk would not take the second one, so it comes from another one.
+      // A server would not take the second one, so it comes from another one.
       const files = [
         await evidence(directory, 'Athens', [shared[0]!, ...late]),
         await evidence(directory, 'Sparta', [shared[1]!, late[2]!]),
@@ -182,7 +182,7 @@ describe('the merged evidence of several desks', () => {
       ])
     }))
 
-  it('follows the settings of most desks, and refuses to choose between two', () =>
+  it('follows the settings of most servers, and refuses to choose between two', () =>
     inTemporaryDirectory(async (directory) => {
       const ada = await anEntry('Ada')
       const other = { terms: { ...TERMS, issuer: 'https://other.example/' } }
@@ -197,7 +197,7 @@ describe('the merged evidence of several desks', () => {
         mergeEvidence([sparta, athens], VOTERS),
         /issuer is "https:..other.example." at Sparta, and "https:..login.example." at Athens/,
       )
-      await assert.rejects(mergeEvidence([athens, athens], VOTERS), /second file from the desk of Athens/)
+      await assert.rejects(mergeEvidence([athens, athens], VOTERS), /second file from the server of Athens/)
     }))
 
   it('needs whole files', () =>

@@ -1,4 +1,4 @@
-/** An enrolment desk's e-mails, through a mail server with a daily limit or OAuth. */
+/** An enrolment server's e-mails, through a mail server with a daily limit or OAuth. */
 import { strict as assert } from 'node:assert'
 import { setTimeout as wait } from 'node:timers/promises'
 import { Book } from '../../../apps/enrolment/entries/book.ts'
@@ -12,7 +12,7 @@ import { memoryDatabase } from '../../../storage/memory-database.ts'
 import { aMailServer, refusal } from '../../support/office/mail-server.ts'
 import { MAILBOX, withTokenIssuer } from '../../support/office/oauth-mail.ts'
 
-describe('the e-mails of an enrolment desk', () => {
+describe('the e-mails of an enrolment server', () => {
   it('wait while tokens are denied, log why, and renew a token that expires soon', () =>
     withTokenIssuer(async (service) => {
       const server = await aMailServer(service.smtp)

@@ -1,4 +1,4 @@
-/** The metrics of an enrolment desk. */
+/** The metrics of an enrolment server. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -11,7 +11,7 @@ import { ROOT } from '../../support/source/source-files.ts'
 
 const DAY_MS = 86_400_000
 
-describe('the metrics of an enrolment desk', () => {
+describe('the metrics of an enrolment server', () => {
   it('say what works, and show entries only when their day is over (T38)', async () => {
     const provider = await anIdentityProvider({})
     let now = Date.parse('2027-04-01T10:00:00Z')

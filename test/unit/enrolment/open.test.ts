@@ -1,4 +1,4 @@
-/** The elections for which an enrolment desk refuses to open. */
+/** The elections for which an enrolment server refuses to open. */
 import { strict as assert } from 'node:assert'
 import { mkdirSync } from 'node:fs'
 import { openEnrolmentServer } from '../../../apps/enrolment/open.ts'
@@ -16,7 +16,9 @@ import { aChain, aDraft, extend, type TestChain } from '../../support/ledger/led
 
 const TIMES = { opensAt: Date.now() + 86_400_000, closesAt: Date.now() + 2 * 86_400_000 }
 
-/** Drafts an election, makes a desk's key, calls `before` with the desk's directory, and opens the desk. */
+/**
+ * Drafts an election, makes a server's key, calls `before` with the server's directory, and opens the server.
+ */
 function opening(
   draft: AccompaniedDraft,
   before?: (chain: TestChain, data: string) => Promise<void>,
@@ -51,7 +53,7 @@ function opening(
     }
     const peers = await peersOfCommands(chain.networkId, () => viewOf(chain))
     try {
-      // The desk must refuse before it listens or asks a provider, so a peer's address stands in for both.
+      // The server must refuse before it listens or asks a provider, so a peer's address stands in for both.
       const { origin, host } = new URL(peers.options[1]!)
       const places = {
         listen: host,
@@ -71,8 +73,8 @@ function opening(
   })
 }
 
-describe('opening an enrolment desk', () => {
-  it('fails for a cancelled election, although the desk knows it from an earlier start', async () => {
+describe('opening an enrolment server', () => {
+  it('fails for a cancelled election, although the server knows it from an earlier start', async () => {
     const draft = aDraft(TIMES)
     const cancel = async (chain: TestChain, data: string): Promise<void> => {
       await saveFacts(data, {
@@ -88,7 +90,7 @@ describe('opening an enrolment desk', () => {
     await assert.rejects(opening(draft, cancel), /was cancelled: The board has decided so/)
   })
 
-  it('fails for an abandoned election, although the desk knows it from an earlier start', async () => {
+  it('fails for an abandoned election, although the server knows it from an earlier start', async () => {
     const draft = aDraft({ ...TIMES, opensAt: Date.now() + 600_000 })
     const abandon = async (chain: TestChain, data: string): Promise<void> => {
       await saveFacts(data, {

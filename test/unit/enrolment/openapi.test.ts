@@ -1,4 +1,4 @@
-/** The answers of an enrolment desk against docs/reference/openapi.json. */
+/** The answers of an enrolment server against docs/reference/openapi.json. */
 import { strict as assert } from 'node:assert'
 import { PERSON_BURST } from '../../../apps/enrolment/limits.ts'
 import { TRIAL_STATE } from '../../../apps/enrolment/log-in/log-in-state.ts'
@@ -15,7 +15,7 @@ import { assertDocumented, assertDocumentedRequest, OPEN_API, routesOf } from '.
 const ADA = 'ada@x.example'
 const BACK = 'https://vote.x.example/'
 
-describe('the OpenAPI document of an enrolment desk', () => {
+describe('the OpenAPI document of an enrolment server', () => {
   let provider: IdentityProvider
   let desk: TestDesk
   beforeEach(async () => {

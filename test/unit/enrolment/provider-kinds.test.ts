@@ -33,7 +33,7 @@ const hasOnly = (query: URLSearchParams, names: string): boolean =>
 const hasSecret = (body: URLSearchParams): boolean => body.get('client_secret') === SECRET
 const notesOf = ({ faults }: Merged): readonly string[] => faults.map(({ code }) => code)
 
-/** Enrols Ada, and returns what another registrar makes of the desk's evidence. */
+/** Enrols Ada, and returns what another registrar makes of the server's evidence. */
 async function rollAfter(
   habits: Habits,
   written: object,
@@ -65,7 +65,7 @@ async function rollAfter(
       await writeEvidence(file, { terms, electionName: 'The bridge', registrar: 'Athens' }, book, key)
       const merged = await mergeEvidence([file], unwrap(readVoterList(utf8(VOTERS))))
       assert.equal(merged.rolls.get(terms.election)?.[0]?.person.name, 'Ada')
-      assert.equal(placeOf(merged.people, { token }), 0, 'a restarted desk finds the person')
+      assert.equal(placeOf(merged.people, { token }), 0, 'a restarted server finds the person')
       return merged
     })
   } finally {
@@ -123,7 +123,7 @@ describe('a voter gets on the roll', () => {
   })
 })
 
-describe('a desk that accepts sessions', () => {
+describe('a server that accepts sessions', () => {
   it('tells the voter to log out', () => {
     const mail = MAIL.parse({ host: 'mail.example', from: 'vote@athens.example', name: 'Athens' })
     const text = (acceptsSessions: boolean): string =>
@@ -160,7 +160,7 @@ describe('a desk that accepts sessions', () => {
   })
 })
 
-describe('a desk with entries that release 0.5 took without email_verified', () => {
+describe('a server with entries that release 0.5 took without email_verified', () => {
   it('logs the setting that makes them count, and does not blame the list', async () => {
     const { issuer, server } = await aStandIn({})
     const token = new UnsecuredJWT({ email: 'ada@athens.example', iat: 5000, auth_time: 5000 }).encode()

@@ -1,4 +1,4 @@
-/** How an enrolment desk is served: with a certificate of its own, or below a path behind a proxy. */
+/** How an enrolment server is served: with a certificate of its own, or below a path behind a proxy. */
 import { strict as assert } from 'node:assert'
 import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
@@ -15,7 +15,7 @@ import { ROOT } from '../../support/source/source-files.ts'
 const [certificate, certificateKey] = ['local.pem', 'local.key'].map((name) =>
   join(ROOT, 'test/fixtures/certificates', name),
 ) as [string, string]
-/** A provider that does not answer. The desk opens without it. */
+/** A provider that does not answer. The server opens without it. */
 const NO_PROVIDER = { issuer: 'http://127.0.0.1:9/' }
 const VOTERS = 'name,email\nAda,ada@x.example\n'
 
@@ -28,7 +28,7 @@ function askByTls(url: string): Promise<string> {
   })
 }
 
-describe('the server of an enrolment desk', () => {
+describe('the routes of an enrolment server', () => {
   it('speaks TLS with the certificate of the settings', async () => {
     const [port = 0] = await freePorts(1)
     const settings = { address: `https://localhost:${port}/`, certificate, certificateKey }
@@ -59,7 +59,7 @@ describe('the server of an enrolment desk', () => {
   })
 })
 
-describe('the room for requests: a stranger who does not finish requests to a desk', () => {
+describe('the room for requests: a stranger who does not finish requests to a server', () => {
   it('is refused when they fill their room, and small requests are still answered', async () => {
     const server = await startServer(
       { token: () => ({}) } as never,

@@ -1,4 +1,4 @@
-/** The settings of an enrolment desk, and how log-ins find people on lists of voters. */
+/** The settings of an enrolment server, and how log-ins find people on lists of voters. */
 import { strict as assert } from 'node:assert'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -26,7 +26,7 @@ person: { email: email }
 confirmation: post
 `
 
-describe('the settings of an enrolment desk', () => {
+describe('the settings of an enrolment server', () => {
   it('have times in a time zone, and paths from their own place', () => {
     const settings = parseSettings(FILE, '/srv/enrolment/enrolment.yaml')
     assert.equal(new Date(settings.opensAt).toISOString(), '2027-04-01T05:00:00.000Z')

@@ -1,4 +1,4 @@
-/** A running enrolment desk whose workbook shows M00042, which release 0.5 read as 00042. */
+/** A running enrolment server whose workbook shows M00042, which release 0.5 read as 00042. */
 import { strict as assert } from 'node:assert'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { freePorts } from '../../../apps/cli/ports.ts'
@@ -20,7 +20,7 @@ import { anXlsx } from '../../support/office/workbooks.ts'
 const DAY_MS = 86_400_000
 const ROWS = [['name', 'number'], ...[42, 43, 44].map((value) => [`Member ${value}`, { value, style: 1 }])]
 
-describe('an enrolment desk that restarts after each log-in', () => {
+describe('an enrolment server that restarts after each log-in', () => {
   let provider: IdentityProvider
   before(async () => {
     provider = await anIdentityProvider({})

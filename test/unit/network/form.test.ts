@@ -84,7 +84,7 @@ describe('a client over HTTP', () => {
       assert.equal(await sentFor(refusal, 200, 200, 'new', 'new'), 'form bare ok, bare ok, bare ok, form ok,')
   })
 
-  it('repeats a form as plain text for an older enrolment desk', async () => {
+  it('repeats a form as plain text for an older enrolment server', async () => {
     const { address, close } = await startAnsweringDesk(
       (_, sent) => [200, { token: JSON.stringify(sent) }],
       false,

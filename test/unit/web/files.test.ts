@@ -80,7 +80,7 @@ describe('the files of a site', () => {
     assert.match(policyOf(await someFiles({}, script)), /trusted-types psephos-worker$/)
   })
 
-  it('may connect to enrolment desks only if the site names some, and are otherwise the same', async () => {
+  it('may connect to enrolment servers only if the site names some, and are otherwise the same', async () => {
     const enrolment = ['https://enrol.example/desk/', 'https://university.example/enrol/']
     const files = await someFiles({ site: { ...SITE, enrolment } })
     const policy = policyOf(files)

@@ -1,5 +1,5 @@
 /**
- * Stores the evidence files that enrolment desks export (`psephos enrolment export`), and makes rolls from
+ * Stores the evidence files that enrolment servers export (`psephos enrolment export`), and makes rolls from
  * them. Both are kept in the election's `enrolment` folder. The rolls are rebuilt whenever a file is
  * imported.
  */
@@ -88,9 +88,9 @@ interface Choice {
 }
 
 /**
- * Stores an enrolment desk's evidence file, and counts the evidence again. The new file replaces the same
+ * Stores an enrolment server's evidence file, and counts the evidence again. The new file replaces the same
  * registrar's older files, unless they were exported after enrolment ended. A file is stored even if it
- * contradicts the other desks' files, because later evidence might show that it is the honest one.
+ * contradicts the other servers' files, because later evidence might show that it is the honest one.
  */
 export async function bringEvidence(
   folder: ElectionFolder,
@@ -216,8 +216,8 @@ async function storedFiles(
 }
 
 /**
- * Counts the newest file of each enrolment desk. The other files are used only to find the owners of keys on
- * accepted rolls.
+ * Counts the newest file of each enrolment server. The other files are used only to find the owners of keys
+ * on accepted rolls.
  */
 async function countAll(
   folder: ElectionFolder,

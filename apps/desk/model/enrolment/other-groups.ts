@@ -1,7 +1,7 @@
 /**
  * Prevents a person from being on the rolls of two groups. Each group of voters has its own exchange, and the
- * network accepts the groups' rolls at different times. After one roll is accepted, a cheating enrolment desk
- * could export a file that moves a person from that group to another.
+ * network accepts the groups' rolls at different times. After one roll is accepted, a cheating enrolment
+ * server could export a file that moves a person from that group to another.
  */
 import { toHex } from '../../../../core/base/index.ts'
 import { exchangeIn } from '../../../../core/election/internal.ts'

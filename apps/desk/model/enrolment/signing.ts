@@ -1,4 +1,4 @@
-/** Signs the rolls that follow from the enrolment desks' evidence, or from the exchanges. */
+/** Signs the rolls that follow from the enrolment servers' evidence, or from the exchanges. */
 
 import { rm } from 'node:fs/promises'
 import type { ElectionWithCeremony } from '../../../../client/index.ts'

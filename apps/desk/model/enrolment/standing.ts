@@ -1,6 +1,6 @@
 /**
  * Decides whether the imported evidence files are sufficient for signing the rolls. The network lists the
- * registrars, but does not say which of them run an enrolment desk. So unless the clerk has an up-to-date
+ * registrars, but does not say which of them run an enrolment server. So unless the clerk has an up-to-date
  * file from every registrar, the clerk must confirm that no file is missing.
  */
 
@@ -8,7 +8,7 @@ import type { Terms } from '../../../enrolment/entries/terms.ts'
 import { finalFrom } from '../../../enrolment/evidence/completeness.ts'
 import type { EnrolmentStatus } from '../../store/enrolment.ts'
 
-/** The evidence file of a registrar's enrolment desk. */
+/** The evidence file of a registrar's enrolment server. */
 export interface Brought {
   /** The registrar's public key in hexadecimal. */
   readonly registrar: string
@@ -22,30 +22,30 @@ interface Files {
   /** The files that have the same enrolment settings (`terms`) as the majority. */
   readonly agreeing: readonly Brought[]
   readonly terms: Terms
-  /** The keys of the registrars whose enrolment desks are ignored. Their files are not in `all`. */
+  /** The keys of the registrars whose enrolment servers are ignored. Their files are not in `all`. */
   readonly leftOut: readonly string[]
 }
 
 /**
  * Returns the state of the evidence (`standing`), and two more values:
- * - `at`: more than half of the enrolment desks exported their files at or after this time.
+ * - `at`: more than half of the enrolment servers exported their files at or after this time.
  * - `awaited`: the registrars whose files are still needed.
  */
 export function standingOf(
   { all, agreeing, terms, leftOut }: Files,
   registrars: readonly string[],
 ): { readonly standing: EnrolmentStatus; readonly at: number; readonly awaited: readonly string[] } {
-  // Each enrolment desk has one client id (`audiences`) at the log-in provider, so the number of ids gives
+  // Each enrolment server has one client id (`audiences`) at the log-in provider, so the number of ids gives
   // the number of desks.
   const desks = Math.max(all.length, Math.min(terms.audiences.length, registrars.length) - leftOut.length)
   const times = agreeing.map(({ at }) => at).sort((a, b) => b - a)
   const at = times[Math.floor(desks / 2)]
   // A file exported before enrolment ended might be incomplete. A file whose `terms` differ from the
-  // majority's might have been exported before its enrolment desk's settings changed.
+  // majority's might have been exported before its enrolment server's settings changed.
   const end = finalFrom(terms)
   const isOver = times[0]! >= end
   // If one file gives a later closing time than most files do, enrolment might have been extended. But a
-  // cheating enrolment desk can also claim a later closing time, so the clerk decides.
+  // cheating enrolment server can also claim a later closing time, so the clerk decides.
   const lastEnd = Math.max(...all.map(({ head }) => head.terms.closesAt))
   const mayBeOutdated = ({ head }: Brought): boolean =>
     lastEnd > terms.closesAt && head.terms.closesAt < lastEnd

@@ -39,7 +39,7 @@ export function logsIn({ files, exchanges = [] }: Situation): boolean {
 /**
  * Whether it is still unknown to this registrar's desk if the voters log in. The desk can only find out from
  * a draft that it made itself, from an exchange, or from the evidence files that the clerk imports from the
- * enrolment desks.
+ * enrolment servers.
  */
 export function mayLogIn(situation: Situation): boolean {
   const { slowest, files } = situation
@@ -85,15 +85,15 @@ export function heldExchanges({
 
 /**
  * Returns the exchanges that are in use and not abandoned. An abandoned exchange must not stop the election.
- * If it did, a dishonest enrolment desk could stop the election with the help of a single voter who is alone
- * in a group. The clerk is warned about abandoned exchanges before signing.
+ * If it did, a dishonest enrolment server could stop the election with the help of a single voter who is
+ * alone in a group. The clerk is warned about abandoned exchanges before signing.
  */
 export function livingExchanges(situation: Situation): readonly ElectionWithCeremony[] {
   return heldExchanges(situation).filter(({ record }) => !isVoid(record))
 }
 
 /**
- * Returns the records whose rolls are built from the enrolment desks' evidence files. These are the records
+ * Returns the records whose rolls are built from the enrolment servers' evidence files. These are the records
  * of the exchanges in use. If there are no exchanges, returns the record of the election itself.
  */
 export function enrolledIn(situation: Situation): readonly ElectionRecord[] {
@@ -140,7 +140,7 @@ const enrolment: Rule = (situation) => {
   return signRolls('enrolment', situation, living.length === 0 ? held : living)
 }
 
-/** The task of waiting while the enrolment desks and the trustees carry out the exchange. */
+/** The task of waiting while the enrolment servers and the trustees carry out the exchange. */
 const exchange: Rule = (situation) => {
   if (heldExchanges(situation).length === 0) return undefined
   const living = livingExchanges(situation)

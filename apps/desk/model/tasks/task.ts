@@ -36,7 +36,7 @@ export interface DeskFiles {
   readonly logsIn?: boolean
   /**
    * The uuids of the exchanges that have voters. Undefined until enrolment is over and the clerk has imported
-   * the enrolment desks' evidence files.
+   * the enrolment servers' evidence files.
    */
   readonly exchangesWithVoters?: readonly string[] | undefined
   /** Whether the draft has had a trial run on the voters' page. */

@@ -1,6 +1,6 @@
 /**
- * The enrolment page. The clerk imports the enrolment desks' files, sees who has not enrolled, and signs the
- * rolls when enrolment is over.
+ * The enrolment page. The clerk imports the enrolment servers' files, sees who has not enrolled, and signs
+ * the rolls when enrolment is over.
  */
 
 import { fromHex } from '../../../../core/base/index.ts'
@@ -225,7 +225,7 @@ function nextStep(
   const missing = awaitedHtml(texts, election, counted)
   if (standing === 'differing' || standing === 'few') return stack([paragraph(t.few), missing])
   if (now < closesAt) return missing
-  // Enrolment desks still accept entries for a while after enrolment closes, so a file exported during that
+  // Enrolment servers still accept entries for a while after enrolment closes, so a file exported during that
   // period might be incomplete.
   if (at < finalFrom(counted))
     return stack([paragraph(t.bringAgain({ minutes: LATE_ENTRY_MS / 60_000 })), missing])

@@ -4,7 +4,7 @@
  * credential, and voters use it just like a voting code.
  *
  * The page loads this module only if one of the following is true (see `needed.ts`):
- * - The site's settings list enrolment desks.
+ * - The site's settings list enrolment servers.
  * - The election has an exchange.
  * - This device has a key for the election.
  */
@@ -39,7 +39,7 @@ export function takeLogIn(hash: string): string | undefined {
 
 /** The information that the voters' page passes to the enrolment module. */
 export interface Surroundings {
-  /** The URLs of the enrolment desks that are listed in the site's settings. */
+  /** The URLs of the enrolment servers that are listed in the site's settings. */
   readonly addresses: readonly string[]
   /** Whether voters exchange their letters for keys before the election. */
   readonly hasExchange: boolean
@@ -48,7 +48,7 @@ export interface Surroundings {
 }
 
 /**
- * Opens the enrolment module for one election. The start screen is redrawn when the enrolment desks and the
+ * Opens the enrolment module for one election. The start screen is redrawn when the enrolment servers and the
  * network answer.
  */
 export async function openEnrolment(
@@ -124,7 +124,7 @@ async function findStatus(state: State): Promise<void> {
 }
 
 /**
- * Marks this browser's latest key as enrolled if that key is on the roll, even if too few enrolment desks
+ * Marks this browser's latest key as enrolled if that key is on the roll, even if too few enrolment servers
  * gave receipts for it. Otherwise, searches the roll for the browser's earlier keys. An earlier key is
  * offered to the voter but is not used automatically, because on a shared device it might belong to another
  * person.

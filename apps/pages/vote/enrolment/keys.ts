@@ -33,44 +33,45 @@ export interface Key {
    * key.
    */
   readonly nonce: string
-  /** The data that the page sends to the enrolment desks after the log-in. It contains no secret. */
+  /** The data that the page sends to the enrolment servers after the log-in. It contains no secret. */
   readonly entry: string
   readonly hidesWhoVotes: boolean
-  /** The web addresses of the enrolment desks that get the entry. */
+  /** The web addresses of the enrolment servers that get the entry. */
   readonly desks: readonly string[]
-  /** The enrolment desk through which the voter most recently logged in. */
+  /** The enrolment server through which the voter most recently logged in. */
   readonly desk?: string | undefined
   /**
-   * The enrolment desks to avoid for the next log-in, most recent last. A desk is listed if the voter has
-   * already logged in through it, or if it refused an entry that a majority of the desks stored.
+   * The enrolment servers to avoid for the next log-in, most recent last. A server is listed if the voter has
+   * already logged in through it, or if it refused an entry that a majority of the servers stored.
    */
   readonly tried?: readonly string[] | undefined
   /**
-   * Set if a majority of the enrolment desks stored an entry but other desks refused it. `hosts` lists the
-   * desks that refused. `desk` is the desk through which the voter had logged in when this last happened.
+   * Set if a majority of the enrolment servers stored an entry but other servers refused it. `hosts` lists
+   * the servers that refused. `desk` is the server through which the voter had logged in when this last
+   * happened.
    */
   readonly contested?: { readonly desk: string; readonly hosts: readonly string[] } | undefined
   /**
-   * Whether the entry was sent to the enrolment desks. Undefined in keys that were stored by earlier
+   * Whether the entry was sent to the enrolment servers. Undefined in keys that were stored by earlier
    * releases.
    */
   readonly isSpent?: boolean | undefined
-  /** Whether the entry was sent, but the desks' answers never arrived. */
+  /** Whether the entry was sent, but the servers' answers never arrived. */
   readonly isUnanswered?: boolean | undefined
   /**
-   * The keys that this device has sent without getting receipts from enough enrolment desks, newest first.
+   * The keys that this device has sent without getting receipts from enough enrolment servers, newest first.
    * Any of these keys might still get on the roll.
    */
   readonly unconfirmed?: readonly Pick<Key, 'code' | 'nonce' | 'entry' | 'receipts'>[] | undefined
-  /** Whether the key was found on the roll, although too few enrolment desks gave receipts for it. */
+  /** Whether the key was found on the roll, although too few enrolment servers gave receipts for it. */
   readonly isFound?: boolean | undefined
   /** Whether the voter has shown the page a copy of the key. Earlier releases did not ask for one. */
   readonly isCopied?: boolean | undefined
   /** The contact for help with the log-in. */
   readonly contact?: string | undefined
   /**
-   * The receipts that prove that a majority of the enrolment desks have the entry. Empty until the voter has
-   * enrolled.
+   * The receipts that prove that a majority of the enrolment servers have the entry. Empty until the voter
+   * has enrolled.
    */
   readonly receipts: readonly DeskReceipt[]
   /** Set if the voter used a letter instead of a log-in. */

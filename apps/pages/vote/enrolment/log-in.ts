@@ -1,14 +1,14 @@
 /**
  * Sends the voter to the identity provider, and handles the voter's return. The key is stored before the
  * voter leaves the page. The voter comes back with a one-time reference in the URL fragment. The page sends
- * that reference to the enrolment desk and gets the log-in token in return. The token is kept only in memory,
- * so the voter must log in again if the page closes before any desk has the entry. A key is never sent with
- * more than one log-in.
+ * that reference to the enrolment server and gets the log-in token in return. The token is kept only in
+ * memory, so the voter must log in again if the page closes before any server has the entry. A key is never
+ * sent with more than one log-in.
  *
  * If two people use the same nonce, the person with the earlier token gets on the roll
  * (`apps/enrolment/evidence/standing.ts`). Each log-in therefore uses a new key with a new nonce. The page
- * also waits a second before it sends the entry. If a desk then copies the nonce, any token that it gets will
- * be later than the voter's.
+ * also waits a second before it sends the entry. If a server then copies the nonce, any token that it gets
+ * will be later than the voter's.
  */
 import { doubtsIn } from '../../../../client/index.ts'
 import type { DeskFailure, DeskNotice, HandedIn, PreparedLogIn } from '../../../../client/pages.ts'
@@ -25,7 +25,9 @@ import {
   usableKey,
 } from './state.ts'
 
-/** Asks the site's enrolment desks whether they serve this election, and makes a key if enrolment is open. */
+/**
+ * Asks the site's enrolment servers whether they serve this election, and makes a key if enrolment is open.
+ */
 export async function askDesks(state: State): Promise<void> {
   const { visit, election, addresses } = state
   state.desks = { kind: 'asking' }
@@ -45,7 +47,8 @@ export async function askDesks(state: State): Promise<void> {
     crypto.getRandomValues(new Uint32Array(1))[0]!,
   )
   if (own !== undefined) state.desks = own
-  // Report `away` instead of `none` if a desk has not answered, because that desk may serve this election.
+  // Report `away` instead of `none` if a server has not answered, because that server may serve this
+  // election.
   else state.desks = { kind: answers.some(({ notice }) => notice === undefined) ? 'away' : 'none' }
   if (own !== undefined && isOpen(own.notice) && state.prepared === undefined)
     try {
@@ -60,19 +63,19 @@ export async function askDesks(state: State): Promise<void> {
 }
 
 /**
- * Chooses the enrolment desk for the log-in, in such a way that no single desk can lock a voter out or
+ * Chooses the enrolment server for the log-in, in such a way that no single server can lock a voter out or
  * attract all voters:
- * - `lot`, a random integer, selects one of the open desks that are not in `tried`.
- * - If all open desks have been tried, picks the desk that was tried longest ago.
- * - If no desk is open, picks the desk that opens first. This way, no desk can make voters miss the enrolment
- *   by announcing a late opening.
+ * - `lot`, a random integer, selects one of the open servers that are not in `tried`.
+ * - If all open servers have been tried, picks the server that was tried longest ago.
+ * - If no server is open, picks the server that opens first. This way, no server can make voters miss the
+ *   enrolment by announcing a late opening.
  *
  * The entry will be sent to all `desks`, including those that have not answered. It is never sent to
- * additional addresses that a desk lists in its notice (the information that the desk publishes about
+ * additional addresses that a server lists in its notice (the information that the server publishes about
  * itself).
  *
- * Each address counts as a separate desk. The registrar named in a notice is ignored, because a desk can copy
- * the signed key from another desk's notice.
+ * Each address counts as a separate server. The registrar named in a notice is ignored, because a server can
+ * copy the signed key from another server's notice.
  */
 export function chooseDesk(
   desks: readonly { readonly address: string; readonly notice: DeskNotice | undefined }[],
@@ -89,22 +92,24 @@ export function chooseDesk(
     .filter(({ notice }) => opensLater(notice))
     .sort((a, b) => a.notice.opensAt - b.notice.opensAt)
   const over = answering.filter(({ notice }) => !opensLater(notice))
-  // If most desks have closed, ignore a desk that announces a later opening.
+  // If most servers have closed, ignore a server that announces a later opening.
   const waiting = 2 * over.length > answering.length ? over[0] : soonest
   const next = untried[lot % untried.length] ?? oldest ?? waiting ?? answering[0]
   return next && { kind: 'there', ...next, all: desks.map(({ address }) => address) }
 }
 
 /**
- * Returns the enrolment desks that have been tried, without duplicates and with `latest` at the end. Falls
- * back to `key.desk`, because earlier releases stored only the last desk.
+ * Returns the enrolment servers that have been tried, without duplicates and with `latest` at the end. Falls
+ * back to `key.desk`, because earlier releases stored only the last server.
  */
 function triedWith(key: Key | undefined, latest: readonly string[] = []): readonly string[] {
   const all = [...(key?.tried ?? (key?.desk === undefined ? [] : [key.desk])), ...latest]
   return all.filter((desk, place) => all.lastIndexOf(desk) === place)
 }
 
-/** Whether voters can log in, by the desk's own clock. The device's clock counts only for an older desk. */
+/**
+ * Whether voters can log in, by the server's own clock. The device's clock counts only for an older server.
+ */
 export function isOpen({ opensAt, closesAt, time = Date.now() }: DeskNotice): boolean {
   return opensAt <= time && time < closesAt
 }
@@ -132,7 +137,7 @@ export async function leave(state: State): Promise<boolean> {
   // Discard the prepared key. The browser can restore this page from its history, and the key must not be
   // used for a second log-in.
   state.prepared = undefined
-  // Keep only the `lang` parameter in the return URL. Enrolment desks refuse long URLs, and links from
+  // Keep only the `lang` parameter in the return URL. Enrolment servers refuse long URLs, and links from
   // newsletters have long query strings.
   const language = new URLSearchParams(location.search).get('lang')?.match(/^[\w-]{1,35}$/)?.[0]
   const returnTo = location.origin + location.pathname + (language === undefined ? '' : `?lang=${language}`)
@@ -141,7 +146,7 @@ export async function leave(state: State): Promise<boolean> {
 }
 
 /**
- * Returns the keys that an enrolment desk may have stored, newest first. This includes keys without a
+ * Returns the keys that an enrolment server may have stored, newest first. This includes keys without a
  * receipt, because a receipt can get lost.
  */
 export function sentKeys(key: Key): NonNullable<Key['unconfirmed']> {
@@ -166,7 +171,7 @@ function newKey(election: string, { credential, ...rest }: PreparedLogIn, { cont
 }
 
 /**
- * Reads the result of a log-in, which an enrolment desk has added to the return URL. Also returns the
+ * Reads the result of a log-in, which an enrolment server has added to the return URL. Also returns the
  * election, if this browser knows which one the log-in is for. A refusal in the URL is ignored unless a
  * log-in is pending, because anybody can forge such a URL.
  */
@@ -186,7 +191,7 @@ export function readArrival(
     if (newest === undefined || newest.isSpent === true || hasEnrolled) return {}
     return {
       election: newest.election,
-      arrival: refused(value, 'the enrolment desk sent the voter back without a log-in'),
+      arrival: refused(value, 'the enrolment server sent the voter back without a log-in'),
     }
   }
   const [nonce = '', reference = ''] = value.split('.')
@@ -198,7 +203,7 @@ export function readArrival(
 
 /**
  * Returns the nonce of an ID token (a JSON Web Token, RFC 7519). The token's signature is not checked here;
- * the enrolment desks check it.
+ * the enrolment servers check it.
  */
 function nonceIn(token: string): string {
   try {
@@ -209,7 +214,7 @@ function nonceIn(token: string): string {
   }
 }
 
-/** Sends the entry to all enrolment desks, and stores their receipts. */
+/** Sends the entry to all enrolment servers, and stores their receipts. */
 export async function handIn(state: State, logIn: LogIn): Promise<void> {
   const { visit, keys } = state
   const key = keyOf(state)
@@ -235,8 +240,8 @@ export async function handIn(state: State, logIn: LogIn): Promise<void> {
     const answered = { ...key, isSpent: true, isUnanswered: undefined }
     const doubting = doubtsIn(handed, desk).map((one) => new URL(one.desk).host)
     if (isAccepted(handed, key, doubting)) {
-      // If a desk refused the entry, keep this device's earlier keys. That desk might hold the entry for one
-      // of them. If a cheating desk backs the same entry, the earlier key could end up on the roll.
+      // If a server refused the entry, keep this device's earlier keys. That server might hold the entry for
+      // one of them. If a cheating server backs the same entry, the earlier key could end up on the roll.
       const earlier = key.unconfirmed?.filter(({ nonce }) => nonce !== key.nonce) ?? []
       const unconfirmed = handed.refusals.length > 0 && earlier.length > 0 ? earlier : undefined
       keys.keep({ ...answered, receipts: handed.receipts, unconfirmed })
@@ -258,7 +263,7 @@ export async function handIn(state: State, logIn: LogIn): Promise<void> {
 
 /**
  * Discards an enrolment that might have been made in another person's name. The next log-in uses a different
- * enrolment desk.
+ * enrolment server.
  */
 export async function enrolAgain(state: State, nonce: string): Promise<void> {
   const key = keyOf(state)
@@ -268,11 +273,11 @@ export async function enrolAgain(state: State, nonce: string): Promise<void> {
 }
 
 /**
- * Marks the key as sent, before any enrolment desk sees it. Returns false if the key was already sent with
+ * Marks the key as sent, before any enrolment server sees it. Returns false if the key was already sent with
  * another token, perhaps by another tab.
  *
- * Sending a key with a second token is unsafe, because a desk might already know the entry. That desk could
- * submit the entry with a token that is older than the voter's, and replace the entry later.
+ * Sending a key with a second token is unsafe, because a server might already know the entry. That server
+ * could submit the entry with a token that is older than the voter's, and replace the entry later.
  */
 function markAsSent(state: State, nonce: string, token: string): boolean {
   if (keyOf(state)?.nonce !== nonce) return false
@@ -321,17 +326,17 @@ const REFUSALS_BY_PRIORITY: readonly DeskFailure['code'][] = [
 ]
 
 /**
- * Whether the voter is enrolled. This requires that a majority of the enrolment desks have stored the entry,
- * and that no desk has given a suspicious refusal, which is one that casts doubt on the entry (see
- * `doubtsIn`). `doubting` lists the hosts of the desks that gave a suspicious refusal.
+ * Whether the voter is enrolled. This requires that a majority of the enrolment servers have stored the
+ * entry, and that no server has given a suspicious refusal, which is one that casts doubt on the entry (see
+ * `doubtsIn`). `doubting` lists the hosts of the servers that gave a suspicious refusal.
  *
- * A cheating desk could lock the voter out by always refusing. Suspicious refusals are therefore ignored once
- * the voter has logged in again through a second desk. There are two exceptions:
- * - The second desk might itself have refused an earlier entry, as a trick to attract the voter's next
- *   log-in. If it did refuse one, a suspicious refusal is ignored only if it comes from a desk that has
+ * A cheating server could lock the voter out by always refusing. Suspicious refusals are therefore ignored
+ * once the voter has logged in again through a second server. There are two exceptions:
+ * - The second server might itself have refused an earlier entry, as a trick to attract the voter's next
+ *   log-in. If it did refuse one, a suspicious refusal is ignored only if it comes from a server that has
  *   refused before.
- * - A suspicious refusal is never ignored if it comes from the desk that handled the current log-in. That
- *   desk can force only one more log-in, because the next log-in uses another desk.
+ * - A suspicious refusal is never ignored if it comes from the server that handled the current log-in. That
+ *   server can force only one more log-in, because the next log-in uses another server.
  */
 function isAccepted(handed: HandedIn, { desk = '', contested }: Key, doubting: readonly string[]): boolean {
   if (!handed.hasMajority) return false
@@ -342,8 +347,8 @@ function isAccepted(handed: HandedIn, { desk = '', contested }: Key, doubting: r
 }
 
 /**
- * Returns the key to store after enrolling has failed. `doubting` lists the hosts of the desks whose refusals
- * cast doubt on the entry.
+ * Returns the key to store after enrolling has failed. `doubting` lists the hosts of the servers whose
+ * refusals cast doubt on the entry.
  */
 function keyAfterFailure(key: Key, handed: HandedIn, doubting: readonly string[]): Key {
   const { nonce, desk = '', unconfirmed = [], contested } = key
@@ -351,7 +356,7 @@ function keyAfterFailure(key: Key, handed: HandedIn, doubting: readonly string[]
   if (receipts.length === 0) return key
   const earlier = unconfirmed.filter((one) => one.nonce !== nonce)
   const kept = { ...key, unconfirmed: sentKeys({ ...key, receipts, unconfirmed: earlier }) }
-  // If most desks refuse, the log-in itself was bad, so do not mark the refusing desks as suspect.
+  // If most servers refuse, the log-in itself was bad, so do not mark the refusing servers as suspect.
   if (!hasMajority) return kept
   const hosts = [...new Set([...(contested?.hosts ?? []), ...doubting])]
   const tried = triedWith(key, [...refusals.map((one) => one.desk), desk])
@@ -364,8 +369,8 @@ interface Reason {
 }
 
 /**
- * Picks the reason to show when enrolling has failed. If any desk gave a receipt, a refusal is shown only if
- * a majority of the desks gave that same refusal.
+ * Picks the reason to show when enrolling has failed. If any server gave a receipt, a refusal is shown only
+ * if a majority of the servers gave that same refusal.
  */
 function mainReason({ receipts, refusals, needed }: HandedIn): Reason {
   for (const code of REFUSALS_BY_PRIORITY) {

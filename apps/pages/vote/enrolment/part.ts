@@ -33,7 +33,7 @@ export interface Enrolment {
   resumes(view: View): boolean
   draw(view: View): Screen | undefined
   /**
-   * If the voter has just returned from a log-in, sends the entry to the enrolment desks and returns true.
+   * If the voter has just returned from a log-in, sends the entry to the enrolment servers and returns true.
    * Otherwise returns false.
    */
   continue(): boolean
@@ -46,6 +46,6 @@ export interface Enrolments {
    * the exchange's id from the voter's letter, if any.
    */
   open(election: Election, exchange?: string): Promise<Enrolment | undefined>
-  /** Whether the site's settings list any enrolment desks. */
+  /** Whether the site's settings list any enrolment servers. */
   readonly hasDesks: boolean
 }

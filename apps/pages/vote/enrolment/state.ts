@@ -13,14 +13,14 @@ import type { Visit } from '../visit.ts'
 import type { Key, Keys } from './keys.ts'
 
 /**
- * What the page knows about the enrolment desks. `away` means that a desk has not answered, and that this
- * desk might serve the election.
+ * What the page knows about the enrolment servers. `away` means that a server has not answered, and that this
+ * server might serve the election.
  */
 export type Desks =
   | { readonly kind: 'asking' | 'away' }
-  /** No enrolment desk serves this election, so voters get their voting codes by letter. */
+  /** No enrolment server serves this election, so voters get their voting codes by letter. */
   | { readonly kind: 'none' }
-  /** The voter logs in through the desk at `address`. The entry is sent to the desks in `all`. */
+  /** The voter logs in through the server at `address`. The entry is sent to the servers in `all`. */
   | {
       readonly kind: 'there'
       readonly address: string
@@ -42,7 +42,7 @@ export type Letters =
       readonly exchanges: readonly string[]
     }
 
-/** The result of a log-in: a reference to the token or, from older desks, the token itself. */
+/** The result of a log-in: a reference to the token or, from older servers, the token itself. */
 export type LogIn = { readonly token: string } | { readonly reference: string }
 
 /** The state of an enrolment after the voter has come back from the log-in. */
@@ -62,7 +62,7 @@ export interface State {
   readonly election: Election
   readonly keys: Keys
   readonly texts: () => Texts
-  /** Web addresses of the enrolment desks, as listed by the site. */
+  /** Web addresses of the enrolment servers, as listed by the site. */
   readonly addresses: readonly string[]
   desks: Desks
   /** A newly made key. It is stored only when the voter leaves the page to log in. */
@@ -96,8 +96,8 @@ export interface State {
    */
   hasJustEnrolled?: boolean
   /**
-   * The person under whose name the enrolment desks stored the key, and the key's nonce. This is kept only in
-   * memory, because other people may use the device.
+   * The person under whose name the enrolment servers stored the key, and the key's nonce. This is kept only
+   * in memory, because other people may use the device.
    */
   named?: { readonly nonce: string; readonly person: HandedIn['enrolledAs'] }
 }
@@ -113,7 +113,7 @@ export function keyOf({ keys, election }: Pick<State, 'keys' | 'election'>): Key
  */
 export function usableKey(state: State): Key | undefined {
   const key = keyOf(state)
-  // Never resend a key that was sent but not accepted. A desk that has seen the key's entry could submit it
+  // Never resend a key that was sent but not accepted. A server that has seen the key's entry could submit it
   // with a log-in token older than the voter's, and later replace the entry (see
   // `apps/enrolment/entries/book.ts`).
   const isSpent = (key?.isSpent ?? key?.contested !== undefined) && key?.receipts.length === 0
@@ -121,7 +121,7 @@ export function usableKey(state: State): Key | undefined {
 }
 
 /**
- * Whether the key counts as enrolled: it has receipts from a majority of the enrolment desks, was found on
+ * Whether the key counts as enrolled: it has receipts from a majority of the enrolment servers, was found on
  * the roll, or was sent to an exchange with the ticket from the voter's letter.
  */
 export function isEnrolled(key: Key | undefined): key is Key {

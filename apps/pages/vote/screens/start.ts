@@ -19,7 +19,7 @@ import { actions, lead, paragraph, reasonLine, resultsOf, strong } from './parts
 
 /**
  * Returns the screen that is shown while the client loads. It already asks for the letter, unless the site
- * has enrolment desks, because voters who log in have no letter.
+ * has enrolment servers, because voters who log in have no letter.
  */
 export function openingScreen({ texts, enrolments }: Visit): Screen {
   const { title, needLetter, opening } = texts()

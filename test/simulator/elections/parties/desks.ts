@@ -1,5 +1,5 @@
 /**
- * Voters log in at three enrolment desks, and the registrars make the roll from the desks' evidence with
+ * Voters log in at three enrolment servers, and the registrars make the roll from the servers' evidence with
  * `apps/enrolment/`.
  */
 import { generateKeyPairSync } from 'node:crypto'

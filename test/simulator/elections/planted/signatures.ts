@@ -70,7 +70,7 @@ export const SIGNATURES: readonly PlantedBug[] = [
   },
   {
     name: 'one-desk-takes-a-vote',
-    rule: 'an entry replaces or cancels another only if most desks hold it',
+    rule: 'an entry replaces or cancels another only if most servers hold it',
     edits: [
       {
         file: 'apps/enrolment/evidence/standing.ts',

@@ -1,4 +1,4 @@
-/** Tricks before the registrars merge the evidence of the enrolment desks. */
+/** Tricks before the registrars merge the evidence of the enrolment servers. */
 import { choose } from '../../dice.ts'
 import { LOG_IN_S } from '../parties/desks.ts'
 import type { Enrolment, Person } from '../types.ts'

@@ -1,4 +1,4 @@
-/** What the commands for enrolment accept from desks and from voters' files. */
+/** What the commands for enrolment accept from servers and from voters' files. */
 import { strict as assert } from 'node:assert'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { readFile, writeFile } from 'node:fs/promises'
@@ -22,7 +22,7 @@ import { aChain, aDraft, seededRandom } from '../../../support/ledger/ledger-bui
 import { anXlsx } from '../../../support/office/workbooks.ts'
 import { type CommandRun, runCommand } from '../command-line.ts'
 
-describe('psephos credentials enrol, after a log-in at a cheating desk', () => {
+describe('psephos credentials enrol, after a log-in at a cheating server', () => {
   it('takes no reference and no token that was made for another nonce', () => {
     const tokenFor = (nonce: string): string =>
       `a.${Buffer.from(JSON.stringify({ nonce })).toString('base64url')}.c`
@@ -60,7 +60,7 @@ describe('psephos credentials enrol, after a log-in at a cheating desk', () => {
       }
     }))
 
-  it('takes no time from a desk that it cannot write or store', () => {
+  it('takes no time from a server that it cannot write or store', () => {
     const place = { network: 'ab'.repeat(32), election: 'x' }
     // JSON.parse reads 1e999 as infinity, and JSON.stringify writes that as null.
     for (const time of [-1e300, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY]) {
@@ -70,7 +70,7 @@ describe('psephos credentials enrol, after a log-in at a cheating desk', () => {
     }
   })
 
-  it('does not count a second address that the desk gave for itself as another desk', () => {
+  it('does not count a second address that the server gave for itself as another server', () => {
     const [a, b, c] = ['https://a.example/', 'https://b.example/', 'https://c.example/']
     const receipt = (desk: string, registrar: string): never =>
       ({ desk, receipt: { key: { registrar } } }) as never
@@ -85,7 +85,7 @@ describe('psephos credentials enrol, after a log-in at a cheating desk', () => {
   })
 })
 
-describe('a device whose entry a desk has refused', () => {
+describe('a device whose entry a server has refused', () => {
   it('finds the last entry of the command, also for another --out', () =>
     inTemporaryDirectory(async (directory) => {
       const entry = { tickets: [{ election: 'exchange', credential: '00' }] }
@@ -206,7 +206,7 @@ describe('psephos enrolment roll, with files that can lack entries', () => {
   })
 
   it('counts files of an earlier release, and says what it cannot know', async () => {
-    assert.match(await warnings({ Athens: {}, Sparta: {} }), /3 enrolment desks.*time of export: .*Athens/s)
+    assert.match(await warnings({ Athens: {}, Sparta: {} }), /3 enrolment servers.*time of export: .*Athens/s)
   })
 
   it('refuses a file whose time was changed or removed', async () => {

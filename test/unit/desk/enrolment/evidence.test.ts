@@ -1,4 +1,4 @@
-/** From which files of enrolment desks a clerk's desk makes the roll, and when it signs. */
+/** From which files of enrolment servers a clerk's desk makes the roll, and when it signs. */
 
 import { strict as assert } from 'node:assert'
 import { appendFile, readdir, readFile, rename, writeFile } from 'node:fs/promises'
@@ -51,7 +51,7 @@ async function changeCount(path: string, change: (stored: Record<string, unknown
   await writeFile(file, JSON.stringify(change(JSON.parse(await readFile(file, 'utf8')))))
 }
 
-describe("the clerk's desk, with the file of a cheating enrolment desk", () => {
+describe("the clerk's desk, with the file of a cheating enrolment server", () => {
   it('signs the list of the honest files although the false one came first', () =>
     withClerk(async ({ evidence, bring, signs }) => {
       const [honest, invented] = [await evidence(['ada']), await evidence(['ada', 'ben', 'cy'])]
@@ -281,7 +281,7 @@ describe('a desk that did not draft the election', () => {
     }))
 })
 
-describe('two different files of one enrolment desk', () => {
+describe('two different files of one enrolment server', () => {
   it('do not stop a clerk who has signed from reaching the roll of the other one', () =>
     withFiles('log-in', async ({ honest, third, bring, sign, othersSign, browser, accepted, path }) => {
       const [own, other] = [third([BEN, CY], FINAL + 1), third([BEN])]

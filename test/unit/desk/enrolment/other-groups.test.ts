@@ -22,7 +22,7 @@ const LONG_LIST = ['ada', 'ben', 'mal', ...Array.from({ length: 10_000 }, (_, i)
   'Name;Email\n',
 )
 
-/** Makes entries and files of enrolment desks. */
+/** Makes entries and files of enrolment servers. */
 function desksOf(network: string, election: string, exchanges: readonly string[]) {
   const provider = generateKeyPairSync('ec', { namedCurve: 'P-256' })
   const providerKeys = [{ ...provider.publicKey.export({ format: 'jwk' }), alg: 'ES256' }]

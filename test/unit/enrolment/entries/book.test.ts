@@ -1,4 +1,4 @@
-/** When an enrolment desk stores, replaces or refuses an entry. */
+/** When an enrolment server stores, replaces or refuses an entry. */
 
 import { strict as assert } from 'node:assert'
 import { Book } from '../../../../apps/enrolment/entries/book.ts'
@@ -74,8 +74,8 @@ describe('the entries in a book', () => {
 
 const withoutSecret = ({ handed }: TestTicket): TestTicket => ({ handed })
 
-describe('a ticket in two entries: one enrolment desk', () => {
-  it('cannot keep a voter out of another desk by bringing a copy of the ticket first', async () => {
+describe('a ticket in two entries: one enrolment server', () => {
+  it('cannot keep a voter out of another server by bringing a copy of the ticket first', async () => {
     const town = sharedEnrolment()
     const ticket = town.ticket(0)
     const { book } = await Book.open(memoryDatabase(), () => undefined)
@@ -89,7 +89,7 @@ describe('a ticket in two entries: one enrolment desk', () => {
   })
 })
 
-describe('the replacement of an entry: a desk that gets log-ins of a voter for tickets of its own', () => {
+describe('the replacement of an entry: a server that gets log-ins of a voter for tickets of its own', () => {
   const START = 2_000_000_000
   let provider: IdentityProvider
   let honest: TestDesk
@@ -107,7 +107,7 @@ describe('the replacement of an entry: a desk that gets log-ins of a voter for t
   })
   afterEach(() => Promise.all([honest.stop(), provider.stop()]))
 
-  /** Hands an entry of Ada in at the honest desk. Both times are seconds after the start. */
+  /** Hands an entry of Ada in at the honest server. Both times are seconds after the start. */
   async function handIn(
     entry: OpenEntry,
     loggedIn: number,
@@ -124,12 +124,12 @@ describe('the replacement of an entry: a desk that gets log-ins of a voter for t
     return answer.ok ? 'receipt' : ((await answer.json()) as { readonly code: string }).code
   }
 
-  it("cannot replace or cancel the voter's entry at another desk with them", async () => {
+  it("cannot replace or cancel the voter's entry at another server with them", async () => {
     const [own, taken, newDevice] = [1, 2, 3].map(() => anOpenEntry(honest.terms))
     assert.equal(await handIn(own!, 10, 30), 'receipt')
     for (const loggedIn of [10, 20, 30]) assert.equal(await handIn(taken!, loggedIn, 40), 'log-in-used')
     assert.equal(honest.book.standing(0), own!.nonce)
-    // The voter comes to that desk again, with the same key.
+    // The voter comes to that server again, with the same key.
     assert.equal(await handIn(own!, 50, 70), 'receipt')
     assert.equal(await handIn(taken!, 60, 80), 'log-in-used')
     assert.equal(await handIn(newDevice!, 71, 90), 'receipt')

@@ -123,7 +123,7 @@ const [ADA, BEN, CY] = ['ada@x.example', 'ben@x.example', 'cy@x.example'] as con
 
 const merge = (files: readonly Uint8Array[]): Promise<Merged> => mergeFiles(files, THREE_VOTERS)
 
-describe('two different files of one enrolment desk', () => {
+describe('two different files of one enrolment server', () => {
   let all: Uint8Array
   before(async () => {
     all = await someEvidence(
@@ -133,7 +133,7 @@ describe('two different files of one enrolment desk', () => {
     )
   })
 
-  it('leave that desk out of the roll, in any order', async () => {
+  it('leave that server out of the roll, in any order', async () => {
     const files = [partOf(all, 1, [ADA]), partOf(all, 2, [ADA]), partOf(all, 3, [BEN]), partOf(all, 3, [CY])]
     const merged = await merge(files)
     assert.deepEqual([merged.enrolled, merged.desks.length], [1, 2])
@@ -141,7 +141,7 @@ describe('two different files of one enrolment desk', () => {
     assert.deepEqual(await merge(files.toReversed()), merged)
   })
 
-  it('do not put out an honest desk that exported early or twice, or whose file is forged', async () => {
+  it('do not put out an honest server that exported early or twice, or whose file is forged', async () => {
     const own = partOf(all, 1, [ADA, BEN])
     const files = [own, partOf(all, 1, [ADA], CLOSES_AT), partOf(all, 1, [ADA, BEN], FINAL + 1)]
     assert.equal((await merge([...files, partOf(all, 2, [ADA])])).enrolled, 2)
@@ -150,7 +150,7 @@ describe('two different files of one enrolment desk', () => {
   })
 })
 
-describe('a file of a desk', () => {
+describe('a file of a server', () => {
   it('is refused if its terms have an exchange that cannot be read', async () => {
     const file = await someEvidence({ network: '0'.repeat(64), election: 'election' }, [], CLOSES_AT)
     const merging = mergeFiles([fileOf(1, file, { terms: { exchanges: ['x'] } })], THREE_VOTERS)

@@ -1,4 +1,4 @@
-/** Which entries count when the files of several enrolment desks are merged. */
+/** Which entries count when the files of several enrolment servers are merged. */
 
 import { strict as assert } from 'node:assert'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -48,7 +48,7 @@ function withTown(): void {
   after(() => rmSync(directory, { recursive: true }))
 }
 
-/** Merges desks that have these entries. */
+/** Merges servers that have these entries. */
 async function merge(...desks: readonly (readonly Entry[])[]): Promise<Merged> {
   const files = desks.map((entries, i) => town.evidence(directory, DESKS[i]!, { entries }))
   return mergeEvidence(await Promise.all(files), VOTERS)
@@ -72,7 +72,7 @@ describe('the check of an entry: a voter who logs in', () => {
     assert.deepEqual(counts, [1, 1, 0, 0, 0, 0, 0])
   })
 
-  it('is found by a token that is dated back only if most desks say that the provider does that', async () => {
+  it('is found by a token that is dated back only if most servers say that the provider does that', async () => {
     const entries = [await town.entry('ada', [town.ticket(0)], { auth_time: 2000, iat: 1700 })]
     const head = { terms: { ...town.terms, backdatesTokens: true } }
     for (const saying of [1, 2]) {
@@ -85,7 +85,7 @@ describe('the check of an entry: a voter who logs in', () => {
     }
   })
 
-  it('is found by an unverified address only if most desks say that the provider assigns addresses', async () => {
+  it('is found by an unverified address only if most servers say that the provider assigns addresses', async () => {
     const entries = [await town.entry('ada', [town.ticket(0)], { email_verified: undefined })]
     const head = { terms: { ...town.terms, assignsAddresses: true } }
     const enrolledWith = async (saying: number): Promise<number> => {
@@ -108,7 +108,7 @@ const named = ({ faults }: Merged, code: string): readonly string[] =>
 
 const withoutSecret = ({ handed }: TestTicket): TestTicket => ({ handed })
 
-describe('the majority of desks: one enrolment desk', () => {
+describe('the majority of servers: one enrolment server', () => {
   withTown()
 
   it("cannot remove a voter by handing in that voter's ticket under another log-in", async () => {
@@ -130,7 +130,7 @@ describe('the majority of desks: one enrolment desk', () => {
     assert.deepEqual(named(await merge([ada], [eve], [eve]), 'ticket-shared'), ['Eve'])
   })
 
-  it('cannot remove a voter whose older device made no proof, if the other two desks have the entry', async () => {
+  it('cannot remove a voter whose older device made no proof, if the other two servers have the entry', async () => {
     const ticket = withoutSecret(town.ticket(0))
     const ada = await town.entry('ada', [ticket])
     assert.equal(ownerOf(await merge([ada], [ada], [await town.entry('eve', [ticket])]), ticket), 'Ada')
@@ -146,7 +146,7 @@ describe('the majority of desks: one enrolment desk', () => {
     }
   })
 
-  it('gets no vote with such a log-in if there are two desks, and the voter is named', async () => {
+  it('gets no vote with such a log-in if there are two servers, and the voter is named', async () => {
     const ada = await town.entry('ada', [town.ticket(0)])
     for (const at of [1980, 2020]) {
       const merged = await merge(
@@ -166,7 +166,7 @@ describe('the majority of desks: one enrolment desk', () => {
     }
   })
 
-  it('cannot become most desks with files of invented registrars', async () => {
+  it('cannot become most servers with files of invented registrars', async () => {
     const registrars = DESKS.map((name) => toHex(keyOf(name)))
     const entries = [await town.entry('ada', [town.ticket(0)])]
     const invented = await town.evidence(directory, 'Atlantis', { entries })
@@ -180,13 +180,13 @@ describe('the majority of desks: one enrolment desk', () => {
 
 const WEIGHTED = 'name,email,weight\nAda,ada@x.example,1\nEve,eve@x.example,1\nMax,max@x.example,5\n'
 
-describe('the notes of a merge: the entries of the desks', () => {
+describe('the notes of a merge: the entries of the servers', () => {
   let town: TestEnrolment
   before(() => {
     town = sharedEnrolment()
   })
 
-  it('name a person whose entry was replaced at one desk, also after a restart and a further log-in', async () => {
+  it('name a person whose entry was replaced at one server, also after a restart and a further log-in', async () => {
     const [own, taken] = [
       await town.entry('ada', [town.ticket(0)]),
       await town.entry('ada', [town.ticket(0)]),
@@ -212,14 +212,14 @@ describe('the notes of a merge: the entries of the desks', () => {
     )
   })
 
-  it('name a person whose entry one desk still holds, while most desks hold a later one', async () => {
+  it('name a person whose entry one server still holds, while most servers hold a later one', async () => {
     const own = await town.entry('ada', [town.ticket(0)])
     const taken = await town.entry('ada', [town.ticket(0)], { auth_time: 2020, iat: 2020 })
     const { faults } = await mergeDesks(WEIGHTED, (desk) => ({ entries: [desk === 'Athens' ? own : taken] }))
     assert.deepEqual(faults.find(({ code }) => code === 'entries-replaced')?.people, ['Ada'])
   })
 
-  it("do not put a desk's faults under the name of another registrar", async () => {
+  it("do not put a server's faults under the name of another registrar", async () => {
     const entries = [await town.entry('ada', [town.ticket(0)])]
     const names = Object.fromEntries(DESKS.map((name) => [toHex(keyOf(name)), name]))
     for (const [head, blamed] of [
@@ -252,7 +252,7 @@ describe('the notes of a merge: the entries of the desks', () => {
   })
 })
 
-describe('merging, with the file of a cheating enrolment desk', () => {
+describe('merging, with the file of a cheating enrolment server', () => {
   let town: TestEnrolment
   before(() => {
     town = sharedEnrolment()

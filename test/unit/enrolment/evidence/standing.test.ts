@@ -45,13 +45,13 @@ const pairsIn = (...all: Found[]): readonly (readonly string[])[] =>
     .faults.filter(({ code }) => code === 'key-shared')
     .map(({ people }) => people)
 
-// A desk makes a voter's first entry count, and gives the latest key to a helper.
+// A server makes a voter's first entry count, and gives the latest key to a helper.
 describe('a key that an older log-in of another person lists', () => {
   const first = entryWithKey('Ada', 'first', 2000, [1, 2])
   const latest = entryWithKey('Ada', 'latest', 5000, [0])
   const copy = entryWithKey('Max', 'latest', 6000, [2])
 
-  it("does not get on the roll under the helper's name, however many desks hold his entry", () => {
+  it("does not get on the roll under the helper's name, however many servers hold his entry", () => {
     for (const files of [[2], [0, 1, 2]])
       assert.deepEqual(keysOnRoll(first, latest, entryWithKey('Max', 'latest', 6000, files)), ['Ada first'])
   })
@@ -70,7 +70,7 @@ describe('a key that an older log-in of another person lists', () => {
     ])
   })
 
-  it('has at most 101 notes, which name every pair, however many keys a desk has copied', () => {
+  it('has at most 101 notes, which name every pair, however many keys a server has copied', () => {
     const notes = Array.from({ length: 200_000 }, (_, i) => ({
       code: 'key-shared' as const,
       detail: 'shared',
@@ -108,7 +108,7 @@ function entry(person: Listed, at: number, files: number[], more: Partial<Found>
 
 const onRoll = (...all: Found[]) => standingEntries(all, 3).standing.map(({ person }) => person.name)
 
-// Ada's number of votes is corrected, so her entry is unusable. Max helps the third desk, which cheats.
+// Ada's number of votes is corrected, so her entry is unusable. Max helps the third server, which cheats.
 describe('an unusable entry', () => {
   const ada = entry(ADA, 2000, [0, 1], UNUSABLE)
 
@@ -123,7 +123,7 @@ describe('an unusable entry', () => {
       assert.deepEqual(onRoll(ada, entry({ ...MAX, weight }, 6000, [2], copy)), [])
   })
 
-  it('does so also if one desk alone holds it', () => {
+  it('does so also if one server alone holds it', () => {
     assert.deepEqual(onRoll(entry(ADA, 2000, [0], UNUSABLE), entry(MAX, 6000, [1, 2])), [])
   })
 
@@ -147,9 +147,9 @@ const VOTERS = unwrap(readVoterList(utf8(LIST)))
 const withoutProof = ({ proof: _, ...ticket }: HandedTicket): HandedTicket => ticket
 const stripped = (entry: Entry): Entry => ({ ...entry, tickets: entry.tickets.map(withoutProof) })
 
-// The desk of Sparta alters Ada's entry and hands it in at the real desks of Athens and Corinth. Eve helps
-// it.
-describe('an entry that a cheating desk has altered', () => {
+// The server of Sparta alters Ada's entry and hands it in at the real servers of Athens and Corinth. Eve
+// helps it.
+describe('an entry that a cheating server has altered', () => {
   let town: TestEnrolment
   let provider: IdentityProvider
   let honest: TestDesk[]
@@ -208,7 +208,7 @@ describe('an entry that a cheating desk has altered', () => {
     return entries
   }
 
-  /** Merges the files of the honest desks with one of Sparta that has these entries. */
+  /** Merges the files of the honest servers with one of Sparta that has these entries. */
   function merge(...entries: readonly Entry[]): Promise<Merged> {
     const terms = { ...town.terms, issuer: new URL(provider.issuer).href, audiences: ['desk-1'] }
     return inTemporaryDirectory(async (directory) => {
@@ -270,7 +270,7 @@ describe('an entry that a cheating desk has altered', () => {
     assert.deepEqual([holders(merged).includes(undefined), merged.enrolled], [false, 1])
   })
 
-  it('does not remove a voter whose entry reached only one honest desk', async () => {
+  it('does not remove a voter whose entry reached only one honest server', async () => {
     await handIn(stripped(ada), [honest[0]!])
     await handIn(ada, [honest[0]!])
     assert.deepEqual(holders(await merge(await loggedIn('eve', ada))), ['Ada', 'Ada'])
@@ -287,7 +287,7 @@ describe('an entry that a cheating desk has altered', () => {
     assert.deepEqual(holders(await merge(copy)), ['Ada', 'Ada'])
   })
 
-  it("keeps a voter's place against a later log-in with her nonce that more desks hold", async () => {
+  it("keeps a voter's place against a later log-in with her nonce that more servers hold", async () => {
     await handIn(ada, [honest[0]!])
     const eve = await loggedIn('eve', ada)
     await handIn(eve)
@@ -331,7 +331,7 @@ describe('an entry that a cheating desk has altered', () => {
     })
   })
 
-  it('counts if older desks have stored it with false proofs or none', async () => {
+  it('counts if older servers have stored it with false proofs or none', async () => {
     const proof = 'ab'.repeat(64)
     const entry = { ...ada, tickets: ada.tickets.map((ticket) => ({ ...ticket, proof })) }
     for (const { book } of honest)

@@ -1,4 +1,4 @@
-/** The rolls, registers and ballots that a registrar makes from the files of enrolment desks. */
+/** The rolls, registers and ballots that a registrar makes from the files of enrolment servers. */
 
 import { strict as assert } from 'node:assert'
 import { mkdir, readFile, writeFile } from 'node:fs/promises'
@@ -20,7 +20,7 @@ import { sharedEnrolment } from '../../../support/enrolment/evidence-files.ts'
 import { DESKS, type DeskContents, type TestEnrolment } from '../../../support/enrolment/merged-desks.ts'
 import { aPrompter } from '../../../support/office/prompter.ts'
 
-/** Makes the rolls from the entries of each desk. Each of these people has five votes. */
+/** Makes the rolls from the entries of each server. Each of these people has five votes. */
 async function rollsFrom(
   directory: string,
   people: readonly string[],
@@ -38,13 +38,13 @@ async function rollsFrom(
   )
 }
 
-/** Returns an entry as an honest desk stores it for a person with one vote. */
+/** Returns an entry as an honest server stores it for a person with one vote. */
 function stripped(entry: Entry): Entry {
   const { election, credential } = entry.tickets[1]!
   return { ...entry, tickets: [entry.tickets[0]!, { election, credential }] }
 }
 
-// Ada enrols twice, and her number of votes is then corrected to 5. The third desk cheats.
+// Ada enrols twice, and her number of votes is then corrected to 5. The third server cheats.
 describe('the entries of a person whose number of votes is corrected', () => {
   let town: TestEnrolment
   let old: Entry
@@ -61,7 +61,8 @@ describe('the entries of a person whose number of votes is corrected', () => {
   })
 
   /**
-   * Makes the rolls from Ada's entries at each desk. `other` has those of a second file of the third desk.
+   * Makes the rolls from Ada's entries at each server. `other` has those of a second file of the third
+   * server.
    */
   const rollsOf = (held: readonly Entry[][], options: Partial<MakeRollOptions> = {}, other: Entry[] = []) =>
     inTemporaryDirectory(async (directory) => {
@@ -78,7 +79,7 @@ describe('the entries of a person whose number of votes is corrected', () => {
     })
   const has = (text: string, entry: Entry): boolean => text.includes(entry.tickets[1]!.credential)
 
-  it('do not let one desk bring back a replaced key', async () => {
+  it('do not let one server bring back a replaced key', async () => {
     const { roll, missing, named } = await rollsOf([[stripped(fresh)], [stripped(fresh)], [old]])
     assert.equal(has(roll, old), false)
     assert.match(missing, /Ada/)
@@ -92,7 +93,7 @@ describe('the entries of a person whose number of votes is corrected', () => {
     assert.equal(named('entries-missing'), undefined)
   })
 
-  it('are not cancelled by the unusable entries of one desk', async () => {
+  it('are not cancelled by the unusable entries of one server', async () => {
     assert.ok(has((await rollsOf([[old], [old], [stripped(old), stripped(fresh)]])).roll, old))
     assert.ok(has((await rollsOf([[fresh], [], [stripped(fresh)]])).roll, fresh))
   })
@@ -108,8 +109,8 @@ describe('the entries of a person whose number of votes is corrected', () => {
 
 const at = (time: number) => ({ auth_time: time, iat: time })
 
-// The third desk gives each clerk another file, in which its helper Max has Ada's ticket.
-describe('the names on an accepted roll: a desk that gives each clerk another file', () => {
+// The third server gives each clerk another file, in which its helper Max has Ada's ticket.
+describe('the names on an accepted roll: a server that gives each clerk another file', () => {
   let town: TestEnrolment
   let bob: Entry
   before(async () => {
@@ -118,7 +119,7 @@ describe('the names on an accepted roll: a desk that gives each clerk another fi
   })
 
   /**
-   * Makes the roll from these entries of the three desks. `hash` is that of the accepted roll, if there is
+   * Makes the roll from these entries of the three servers. `hash` is that of the accepted roll, if there is
    * one.
    */
   const count = (held: readonly (readonly Entry[])[], hash?: string) =>
@@ -158,7 +159,7 @@ describe('the names on an accepted roll: a desk that gives each clerk another fi
   })
 })
 
-// A cheating desk holds two tokens of Max for Eve's nonce. The earlier one comes with unusable tickets.
+// A cheating server holds two tokens of Max for Eve's nonce. The earlier one comes with unusable tickets.
 describe('the search for an accepted roll: a clerk who has all files of the signer', () => {
   it('finds the accepted roll, although an unusable copy decides who owns a key', () =>
     inTemporaryDirectory(async (directory) => {
@@ -195,7 +196,7 @@ describe('the search for an accepted roll: a clerk who has all files of the sign
     }))
 })
 
-describe('a ballot for an exchange that one desk alone holds', () => {
+describe('a ballot for an exchange that one server alone holds', () => {
   let town: TestEnrolment
   let ada: Entry
   let max: Entry
@@ -215,7 +216,7 @@ describe('a ballot for an exchange that one desk alone holds', () => {
   }
 
   /**
-   * Starts a desk that holds Max's entry and this file, and returns the tickets whose ballots it hands in.
+   * Starts a server that holds Max's entry and this file, and returns the tickets whose ballots it hands in.
    */
   async function castWith(
     directory: string,
@@ -244,7 +245,7 @@ describe('a ballot for an exchange that one desk alone holds', () => {
   }
 
   for (const honest of [1, 2])
-    it(`is handed in by an honest desk of ${honest + 1}, after a weight was changed and a voter added`, () =>
+    it(`is handed in by an honest server of ${honest + 1}, after a weight was changed and a voter added`, () =>
       inTemporaryDirectory(async (directory) => {
         const stored = [stripped(ada), max]
         const made = await rollOf(directory, [...Array(honest).fill(stored), [ada, max, added]])
@@ -270,7 +271,7 @@ describe('a ballot for an exchange that one desk alone holds', () => {
       assert.equal(made.ballots, undefined)
     }))
 
-  it('does not keep a desk from its own ballots if the file is damaged', () =>
+  it('does not keep a server from its own ballots if the file is damaged', () =>
     inTemporaryDirectory(async (directory) => {
       const errors: string[] = []
       const damaged = JSON.stringify([{ ...ada.tickets[1], ballot: '{' }])
@@ -279,13 +280,13 @@ describe('a ballot for an exchange that one desk alone holds', () => {
     }))
 })
 
-describe('the size of a roll: a group of an exchange that a desk has filled', () => {
+describe('the size of a roll: a group of an exchange that a server has filled', () => {
   let town: TestEnrolment
   before(() => {
     town = sharedEnrolment()
   })
 
-  it('loses the latest entries of the desk with the most, and other groups lose none', () => {
+  it('loses the latest entries of the server with the most, and other groups lose none', () => {
     let place = 0
     const through = (client: string, length: number, group = 0): readonly Found[] =>
       Array.from({ length }, () => {

@@ -47,7 +47,7 @@ const SERVERS: Readonly<Record<string, () => Promise<Running>>> = {
     const { url, stop } = await startHttpServer({ address: LOCAL }, [])
     return { port: portOf(url), stop }
   },
-  'an enrolment desk': () =>
+  'an enrolment server': () =>
     startServer({ notice: {} } as never, { listen: LOCAL, address: 'http://127.0.0.1/' }, {} as never),
   "the clerk's desk": async () => {
     const folder = await mkdtemp(join(tmpdir(), 'psephos-ports-'))

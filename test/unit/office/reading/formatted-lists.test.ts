@@ -160,7 +160,7 @@ describe('an election for which release 0.5 read 00042 instead of M00042', () =>
       await use(join(directory, 'voters.xlsx'), directory)
     })
 
-  it('keeps its enrolment desk, at which both numbers mean one voter', () =>
+  it('keeps its enrolment server, at which both numbers mean one voter', () =>
     withList(async (file) => {
       const people = new People(await readPeople({ voters: { file }, person, confirmation: 'post' }), person)
       assert.deepEqual(

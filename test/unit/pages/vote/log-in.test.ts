@@ -1,4 +1,4 @@
-/** How the voters' page chooses an enrolment desk, and when it says that a voter is enrolled. */
+/** How the voters' page chooses an enrolment server, and when it says that a voter is enrolled. */
 
 import { strict as assert } from 'node:assert'
 import { findUnconfirmed } from '../../../../apps/pages/vote/enrolment/enrolment.ts'
@@ -22,7 +22,7 @@ import { DESKS } from '../../../support/enrolment/merged-desks.ts'
 import { addressOf, aState } from '../../../support/pages/enrolment-state.ts'
 import { memoryKeys } from '../../../support/pages/page-parts.ts'
 
-describe("the choice of a desk: the voters' page, when one desk cheats", () => {
+describe("the choice of a server: the voters' page, when one server cheats", () => {
   const [A, B, C] = ['https://a.example/', 'https://b.example/', 'https://c.example/'] as const
   const aDesk = (
     address: string,
@@ -32,7 +32,7 @@ describe("the choice of a desk: the voters' page, when one desk cheats", () => {
     notice: { opensAt: 0, closesAt: Number.MAX_SAFE_INTEGER, desks: [A, B, C], ...changes } as DeskNotice,
   })
 
-  it('sends the entry to all desks of the site, also to a silent one, whatever that desk names', () => {
+  it('sends the entry to all servers of the site, also to a silent one, whatever that server names', () => {
     const desks = [
       aDesk(A, { desks: ['https://other.example/'] }),
       aDesk(B),
@@ -41,33 +41,33 @@ describe("the choice of a desk: the voters' page, when one desk cheats", () => {
     assert.deepEqual(chooseDesk(desks)?.all, [A, B, C])
   })
 
-  it('logs in at another desk if that one says that it is closed, or if the last log-in went there', () => {
+  it('logs in at another server if that one says that it is closed, or if the last log-in went there', () => {
     assert.equal(chooseDesk([aDesk(A, { closesAt: 1 }), aDesk(B)])?.address, B)
     const chosen = [[], [A], [A, B]].map((tried) => chooseDesk([aDesk(A), aDesk(B)], tried)?.address)
     assert.deepEqual(chosen, [A, B, A])
   })
 
-  it('shows the earliest opening that is still to come while no desk is open', () => {
+  it('shows the earliest opening that is still to come while no server is open', () => {
     const inDays = (days: number): Partial<DeskNotice> => ({ opensAt: Date.now() + days * 86_400_000 })
     for (const first of [inDays(10), { closesAt: 1 }])
       assert.equal(chooseDesk([aDesk(A, first), aDesk(B, inDays(1)), aDesk(C, inDays(2))])?.address, B)
   })
 
-  it("goes by a desk's own clock, if the device's clock is a day fast or slow", () => {
+  it("goes by a server's own clock, if the device's clock is a day fast or slow", () => {
     for (const time of [Date.now() - 86_400_000, Date.now() + 86_400_000]) {
       const open = aDesk(B, { time, opensAt: time, closesAt: time + 1 })
       assert.equal(chooseDesk([aDesk(A, { time, closesAt: time }), open])?.address, B)
     }
   })
 
-  it('gives each open desk the same share of first log-ins', () => {
+  it('gives each open server the same share of first log-ins', () => {
     const firstOf = (desks: Parameters<typeof chooseDesk>[0]): unknown =>
       [0, 1, 2, 3, 4, 5].map((lot) => chooseDesk(desks, [], lot)?.address)
     assert.deepEqual(firstOf([aDesk(A), aDesk(B), aDesk(C)]), [A, B, C, A, B, C])
     assert.deepEqual(firstOf([{ address: A, notice: undefined }, aDesk(B), aDesk(C)]), [B, C, B, C, B, C])
   })
 
-  it('does not go to a desk because it has refused, unless no other one is open', () => {
+  it('does not go to a server because it has refused, unless no other one is open', () => {
     assert.equal(chooseDesk([aDesk(A), aDesk(B), aDesk(C)], [B, A])?.address, C)
     assert.equal(chooseDesk([aDesk(A), aDesk(B), aDesk(C, { closesAt: 1 })], [B, A])?.address, B)
     assert.equal(chooseDesk([aDesk(A), aDesk(C), aDesk(B)], [B, A, C])?.address, B)
@@ -77,14 +77,14 @@ describe("the choice of a desk: the voters' page, when one desk cheats", () => {
 const election = 'election'
 const OPEN = { election, opensAt: 0, closesAt: Date.UTC(9000), provider: 'P' }
 
-describe("the order of desks: the voters' page, if both desks of one registrar in a poll claim its election", () => {
+describe("the order of servers: the voters' page, if both servers of one registrar in a poll claim its election", () => {
   before(() => Object.assign(globalThis, { location: { origin: '', assign: () => {} } }))
   after(() => Reflect.deleteProperty(globalThis, 'location'))
 
   const SITE = ['a', 'c1', 'b', 'c2']
 
   /**
-   * Returns the desks of a voter's log-ins. `refusals` has the codes of the desks that do not store the
+   * Returns the servers of a voter's log-ins. `refusals` has the codes of the servers that do not store the
    * entry.
    */
   async function wayOf(refusals: (way: readonly string[]) => Record<string, string>): Promise<string[]> {
@@ -118,7 +118,7 @@ describe("the order of desks: the voters' page, if both desks of one registrar i
     return way
   }
 
-  it('enrols at the second honest desk, although the two take turns refusing', async () => {
+  it('enrols at the second honest server, although the two take turns refusing', async () => {
     for (let voter = 0; voter < 40; voter++) {
       const way = await wayOf((soFar) => {
         if (soFar.at(-1)!.startsWith('c')) return {}
@@ -128,14 +128,15 @@ describe("the order of desks: the voters' page, if both desks of one registrar i
     }
   })
 
-  it('tries each desk once before it tries one again', async () => {
+  it('tries each server once before it tries one again', async () => {
     const way = await wayOf(() => ({ a: 'busy', b: 'busy' }))
     assert.deepEqual([way.slice(0, 4).sort(), way.slice(4)], [SITE.toSorted(), way.slice(0, 4)])
   })
 })
 
-// A desk that knows a nonce before the voter has a token for it can get an older token from a helping voter.
-describe("the nonce of a log-in: the voters' page, on its way to a desk", () => {
+// A server that knows a nonce before the voter has a token for it can get an older token from a helping
+// voter.
+describe("the nonce of a log-in: the voters' page, on its way to a server", () => {
   const election = 'election'
   let state: State
   let events: string[]
@@ -182,14 +183,14 @@ describe("the nonce of a log-in: the voters' page, on its way to a desk", () => 
     receipts: [],
   }
 
-  it('has a new nonce after a desk has sent the voter back', async () => {
+  it('has a new nonce after a server has sent the voter back', async () => {
     await depart()
     await depart()
     assert.match(events.join(), /^(cheating nonce-1,honest|honest nonce-1,cheating) nonce-2$/)
     assert.equal(keyOf(state)?.unconfirmed, undefined)
   })
 
-  it('shows the nonce to other desks only after the second of its token', async () => {
+  it('shows the nonce to other servers only after the second of its token', async () => {
     await depart()
     await handIn(state, { token: 'token' })
     assert.deepEqual(events.slice(1), ['waited', 'sent'])
@@ -219,7 +220,7 @@ describe("the nonce of a log-in: the voters' page, on its way to a desk", () => 
 const WEIGHTED = 'name,email,weight\nAda,ada@x.example,1\nEve,eve@x.example,1\nMax,max@x.example,5\n'
 const KEYS = DESKS.map((name) => toHex(registrarKeyOf(name)))
 
-describe("the receipts of an entry: the voters' page, with two honest desks and a cheating one", () => {
+describe("the receipts of an entry: the voters' page, with two honest servers and a cheating one", () => {
   const place = { network: 'ab'.repeat(32), election: DESK_ELECTION }
   let provider: IdentityProvider
   let honest: TestDesk[]
@@ -287,7 +288,7 @@ describe("the receipts of an entry: the voters' page, with two honest desks and 
     })
   }
 
-  /** Returns what the page says after a log-in at the desk with this number. */
+  /** Returns what the page says after a log-in at the server with this number. */
   async function enrol(desk: number, open = anOpenEntry(place), token?: string): Promise<string | undefined> {
     const { keys } = state
     const { election } = place
@@ -304,18 +305,18 @@ describe("the receipts of an entry: the voters' page, with two honest desks and 
     return state.arrival?.kind === 'refused' ? state.arrival.code : undefined
   }
 
-  it('does not say "enrolled" for the receipt of the desk that gave it a worthless token, and needs a new key', async () => {
+  it('does not say "enrolled" for the receipt of the server that gave it a worthless token, and needs a new key', async () => {
     assert.equal(await enrol(2, anOpenEntry(place), 'a.b.c'), 'token-invalid')
     assert.equal(usableKey(state), undefined)
     assert.equal(await enrol(0), 'enrolled')
   })
 
-  it('counts a registrar once, however many addresses its desk has', async () => {
+  it('counts a registrar once, however many addresses its server has', async () => {
     site.push(`${cheat.address}/second/`, `${cheat.address}/third/`)
     assert.equal(await enrol(2, anOpenEntry(place), 'a.b.c'), 'token-invalid')
   })
 
-  it('enrols with two desks of three, but keeps the key as unconfirmed with one of two', async () => {
+  it('enrols with two servers of three, but keeps the key as unconfirmed with one of two', async () => {
     cheat.close()
     assert.equal(await enrol(0), 'enrolled')
     site.splice(1, 1)
@@ -324,7 +325,7 @@ describe("the receipts of an entry: the voters' page, with two honest desks and 
     assert.equal(state.keys.of(place.election)?.unconfirmed?.[0]?.code, open.nonce)
   })
 
-  it('stores that a key is sent before any desk sees it, and sends it again only with the same token', async () => {
+  it('stores that a key is sent before any server sees it, and sends it again only with the same token', async () => {
     const open = anOpenEntry(place)
     const sent: [string, boolean | undefined][] = []
     const client = {
@@ -345,7 +346,7 @@ describe("the receipts of an entry: the voters' page, with two honest desks and 
     ])
   })
 
-  it('keeps an entry against an earlier log-in that the cheating desk got through the honest desk itself', async () => {
+  it('keeps an entry against an earlier log-in that the cheating server got through the honest server itself', async () => {
     const [own, taken] = [anOpenEntry(place), anOpenEntry(place)]
     const token = await logIn(own, 2)
     const body = JSON.stringify(taken.with(await logIn(taken, 0)))
@@ -353,7 +354,7 @@ describe("the receipts of an entry: the voters' page, with two honest desks and 
     assert.equal((await fetch(`${site[0]}entries`, { method: 'POST', body })).status, 409)
   })
 
-  it('is not locked out of an honest desk by an earlier entry that the cheating desk sends there again and again', async () => {
+  it('is not locked out of an honest server by an earlier entry that the cheating server sends there again and again', async () => {
     const first = anOpenEntry(place)
     const token = await logIn(first, 0)
     assert.deepEqual([await enrol(0, first, token), await enrol(0)], ['enrolled', 'enrolled'])
@@ -364,12 +365,12 @@ describe("the receipts of an entry: the voters' page, with two honest desks and 
     assert.equal(await enrol(0), 'enrolled')
   })
 
-  it('is not kept out by a desk that always refuses', async () => {
+  it('is not kept out by a server that always refuses', async () => {
     isRefusing = true
     assert.deepEqual([await enrol(0), await enrol(1)], ['unconfirmed', 'enrolled'])
   })
 
-  it('keeps a key that the cheating desk can bring back, because an honest desk has missed the next one', async () => {
+  it('keeps a key that the cheating server can bring back, because an honest server has missed the next one', async () => {
     const first = anOpenEntry(place)
     isRefusing = true
     assert.equal(await enrol(0, first), 'unconfirmed')
@@ -386,12 +387,12 @@ describe("the receipts of an entry: the voters' page, with two honest desks and 
     assert.deepEqual(state.keys.of(place.election), latest, 'the earlier key can belong to another person')
   })
 
-  it('needs one more log-in if the cheating desk refuses an entry that came through it', async () => {
+  it('needs one more log-in if the cheating server refuses an entry that came through it', async () => {
     isRefusing = true
     assert.deepEqual([await enrol(2), await enrol(0)], ['unconfirmed', 'enrolled'])
   })
 
-  it('does not say "enrolled" if the honest desk of the log-in holds the entry of the cheating one', async () => {
+  it('does not say "enrolled" if the honest server of the log-in holds the entry of the cheating one', async () => {
     const [own, taken] = [anOpenEntry(place), anOpenEntry(place)]
     const body = JSON.stringify(taken.with(await logIn(taken, 2)))
     const token = await logIn(own, 0)
@@ -399,7 +400,7 @@ describe("the receipts of an entry: the voters' page, with two honest desks and 
     assert.deepEqual([await enrol(0, own, token), await enrol(1)], ['unconfirmed', 'enrolled'])
   })
 
-  it('asks for another log-in if the cheating desk has put its own entry into one honest desk', async () => {
+  it('asks for another log-in if the cheating server has put its own entry into one honest server', async () => {
     const [own, taken] = [anOpenEntry(place), anOpenEntry(place)]
     const token = await logIn(own, 2)
     await fetch(`${site[1]}entries`, {
@@ -411,7 +412,7 @@ describe("the receipts of an entry: the voters' page, with two honest desks and 
   })
 })
 
-describe('a device whose entry a desk has refused', () => {
+describe('a device whose entry a server has refused', () => {
   it('makes the next key of the page for the groups of the last one', async () => {
     const asked: unknown[] = []
     const client = {

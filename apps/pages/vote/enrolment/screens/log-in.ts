@@ -16,7 +16,7 @@ export function logInScreen(state: State, arrival: Arrival): Screen {
       body: [element('p', { class: 'waiting lead' }, texts.entryUnderWay)],
     }
   const { code, message, token } = arrival
-  // Use `hasOwn`, because an enrolment desk can send any error code, even `constructor`.
+  // Use `hasOwn`, because an enrolment server can send any error code, even `constructor`.
   const isKnown = Object.hasOwn(texts.refusals, code)
   // The error code comes from the page's URL, so show it only if it is a short word. Otherwise an attacker
   // could craft a link that makes the page show any text or telephone number.

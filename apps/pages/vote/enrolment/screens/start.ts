@@ -66,7 +66,7 @@ function withLinkNote(state: State, content: readonly Child[] | undefined): read
 
 /**
  * Whether a log-in is possible now or later. Returns false if the network has ended enrolment, even if an
- * enrolment desk claims to be open.
+ * enrolment server claims to be open.
  */
 function mayLogIn({ desks, prepared, failure }: State): boolean {
   if (desks.kind !== 'there') return false
@@ -111,8 +111,8 @@ function otherCode({ visit }: State): HTMLElement {
 }
 
 /**
- * Shows the ways to enrol. Exchanging a letter needs no enrolment desk, so it is offered even if the desks
- * are closed or do not answer.
+ * Shows the ways to enrol. Exchanging a letter needs no enrolment server, so it is offered even if the
+ * servers are closed or do not answer.
  */
 function enrolling(state: State): readonly Child[] | undefined {
   const said = deskContent(state)
@@ -201,8 +201,8 @@ function over(state: State): readonly Child[] {
 function withoutKey(state: State): readonly Child[] | undefined {
   const { visit, election, desks, hasExchange, exchange } = state
   if (desks.kind !== 'there' && !hasExchange) return undefined
-  // Assume that voters log in even if the enrolment desks do not answer, because the desks might have been
-  // shut down after enrolment.
+  // Assume that voters log in even if the enrolment servers do not answer, because the servers might have
+  // been shut down after enrolment.
   const isForLogIns = desks.kind !== 'none' && exchange === undefined
   const { letterOver, letterOverHelp } = state.texts()
   const opening = visit.texts().opensAt({ time: visit.time(election.opensAt) })

@@ -15,8 +15,8 @@ import { paperInstead } from './paper.ts'
 
 /**
  * Returns `usual`, which by default says that the voter can vote. If the key is on the roll but has too
- * few receipts, returns a warning instead: an enrolment desk may have enrolled the key with another person's
- * log-in.
+ * few receipts, returns a warning instead: an enrolment server may have enrolled the key with another
+ * person's log-in.
  */
 export function readyText({ texts }: State, { isFound, letter }: Key, usual: string = texts().ready): string {
   return isFound === true && letter === undefined ? texts().foundKey : usual

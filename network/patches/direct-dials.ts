@@ -1,6 +1,7 @@
 /**
  * A libp2p service that dials through the internal transport manager, bypassing libp2p's dial queue (see
- * `peers/dials.ts`).
+ * `peers/dials.ts`). The option `force` also keeps dials apart. But forced dials still share the queue's
+ * places, and each failed one leaves an entry in the peer store that `peer-store.ts` never removes.
  */
 import type { Connection } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'

@@ -63,6 +63,9 @@ describe('a release', () => {
         more.some((one) => one.startsWith(`${name} `)),
         name,
       )
+    const { components } = JSON.parse(readFileSync(join(directory, WHOLE_BILL), 'utf8'))
+    const node = (components as Component[]).find(({ name }) => name === 'node')!
+    assert.equal(node.cpe, `cpe:2.3:a:nodejs:node.js:${node.version}:*:*:*:*:*:*:*`)
   })
 
   it('has a Debian package with a unit for its command, and a database that loads', () => {

@@ -22,7 +22,7 @@ async function makeLetters(voters: string, out: string): Promise<void> {
 }
 
 describe('psephos enrolment', () => {
-  it('makes the same roll at each registrar, although one desk dropped entries and one died', () =>
+  it('makes the same roll at each registrar, although one server dropped entries and one died', () =>
     inLogInTown(async ({ path, network, enrolment, open, enrol }) => {
       for (const number of [1, 2, 3]) {
         const files = ['--key', path(`registrar-${number}.key`), '--out', path(`desk-${number}.key`)]
@@ -36,7 +36,7 @@ describe('psephos enrolment', () => {
         assert.deepEqual(await enrol('Ada Nguyen', [1, 2, 3]), [200, 200, 200])
         assert.deepEqual(await enrol('Bo Lund', [1]), [200])
       })
-      // The third desk is dead from now on.
+      // The third server is dead from now on.
       await open([1, 2], async () => {
         assert.deepEqual(await enrol('Cy Ortiz', [1, 2]), [200, 200])
         const status = await enrolment(
@@ -103,7 +103,7 @@ describe('psephos enrolment', () => {
       const settings = readFileSync(path('desk-1.yaml'), 'utf8')
       writeFileSync(path('secret'), 'expired')
       for (const [written, expected] of [
-        ['secretFile: secret', /PROBLEM provider: .*the provider refuses this desk/],
+        ['secretFile: secret', /PROBLEM provider: .*the provider refuses this server/],
         ['kind: google', /Google cannot be asked for a new log-in.*set provider.acceptsSessions/],
         ['kind: franceconnect', /next user of that browser.*set provider.acceptsSessions/],
         ['secretFile: secret, acceptsSessions: true', /warning provider: .*next user of that browser/],

@@ -23,7 +23,8 @@ export const IN_DOUBT =
 export function unconfirmed({ receipts, refusals, needed }: HandedIn, help: string): OfficeError {
   const [{ code, message } = { code: 'receipt-invalid', message: '' }] = refusals
   const reason = reasonOfRefusal(code, message)
-  const stored = `${count(registrarsIn(receipts), 'desk')} of the ${needed} that are needed stored your entry`
+  const servers = count(registrarsIn(receipts), 'server')
+  const stored = `${servers} of the ${needed} that are needed stored your entry`
   const what = receipts.length === 0 ? reason : `only ${stored}, so it may not count: ${reason}`
   return new OfficeError(code, `${what}. ${NEXT}${help}`)
 }
@@ -78,7 +79,7 @@ export function sayHandedIn(out: string, file: EnrolmentFile, context: Context):
   if (file.isInDoubt) context.warn(`a server has refused your entry, so you may not be enrolled. ${IN_DOUBT}`)
   context.say(
     `The credential in ${out} was handed in before, ` +
-      `and ${count(registrarsIn(receipts), 'desk')} stored it. ` +
+      `and ${count(registrarsIn(receipts), 'server')} stored it. ` +
       'Nothing was sent now.',
     'This run cannot tell in whose name. If the first run did not show your own name, or gave a warning, ' +
       'another person may have your vote.',

@@ -211,7 +211,7 @@ async function logInAndHandIn(
         context.warn(`${reasonOfRefusal(result.refused)}. ${AGAIN}${otherServer}`)
         continue
       }
-      context.progress(`logged in; handing your entry in at ${count(notice.desks.length, 'desk')}`)
+      context.progress(`logged in; handing your entry in at ${count(notice.desks.length, 'server')}`)
       const servers = [address, ...notice.desks.slice(0, NAMED_SERVERS_MAX), ...options.logIn]
       const entry = { entry: JSON.stringify(file.entry), token: result.token, desks: servers }
       await wait(TOKEN_SECOND_MS)

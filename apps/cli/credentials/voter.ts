@@ -35,7 +35,7 @@ export async function runEnrol(options: EnrolOptions, context: Context): Promise
   requireUuid(uuid)
   if (options.name === undefined)
     throw usageError(
-      'give --log-in DESK if voters log in for this election, ' +
+      'give --log-in SERVER if voters log in for this election, ' +
         'or --name NAME if you hand in your credential yourself',
     )
   const name = options.name.trim()

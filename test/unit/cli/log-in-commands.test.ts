@@ -376,7 +376,7 @@ describe('psephos credentials enrol --log-in', () => {
 
   it('needs a log-in or a name, and not both', async () => {
     const base = ['credentials', 'enrol', '--election', uuid, '--out', 'x']
-    assert.match((await runCommand(base)).stderr, /usage: give --log-in DESK .* or --name/)
+    assert.match((await runCommand(base)).stderr, /usage: give --log-in SERVER .* or --name/)
     const both = await runCommand([...base, '--name', 'Ada', '--log-in', 'https://enrol.example/'])
     assert.match(both.stderr, /usage: with --log-in, leave out --name/)
   })

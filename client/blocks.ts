@@ -12,7 +12,7 @@ import {
   MAX_BLOCKS_PER_REQUEST,
   type PeerName,
 } from '../network/index.ts'
-import type { SignedHead } from './light/block.ts'
+import type { LightBlock, SignedHead } from './light/block.ts'
 import { ANSWER_BYTES_MAX } from './limits.ts'
 import type { Question } from './peers.ts'
 import { credible, type Reader } from './reads.ts'
@@ -52,6 +52,16 @@ export async function* readOldBlocks(
     yield* blocks
     next += blocks.length
   }
+}
+
+/** Reads one block. The caller must know that it exists. */
+export async function readBlock(reader: Reader, height: number): Promise<VerifiedBlock> {
+  return (await askBlocks(reader, { from: height, count: 1 }, 1))[0]!
+}
+
+/** Reads the header and the validators of a block. The caller must know that it exists. */
+export async function readHeader(reader: Reader, height: number): Promise<LightBlock> {
+  return credible(reader, await reader.peers.ask(reader.light.headerQuestion(height), 1))[0]!
 }
 
 async function askBlocks(

@@ -17,11 +17,11 @@ export { createBoardCheck } from './archive/board-check.ts'
 export * from './archive/companion.ts'
 export type { CheckShuffle } from './archive/count.ts'
 export * from './archive/declaration.ts'
-export type { ArchiveSink, CertifiedExport } from './archive/export.ts'
+export { type ArchiveSink, type CertifiedExport, noBoardText } from './archive/export.ts'
 export { factorProofsOf, proofsFileOf } from './archive/proofs.ts'
 export { type CheckOptions, createRecount, type TallyCheck } from './archive/recount.ts'
 export type { Urn } from './archive/urn.ts'
-export { readOldBlocks } from './blocks.ts'
+export { readOldBlocks, type VerifiedBlock } from './blocks.ts'
 export { type Client, clientOf } from './client.ts'
 export { type Connection, connect, createClientTransport } from './connect.ts'
 export * from './custody/holders.ts'
@@ -40,7 +40,17 @@ export {
   type PsephosErrorCode,
   unlessUnknown,
 } from './error.ts'
-export { type Checkpoint, type LightBlock, type LightHead, lightBlockOf } from './light/block.ts'
+export { fewAtOnce } from './few-at-once.ts'
+export {
+  type Checkpoint,
+  certifiedHead,
+  isEnd,
+  type LightBlock,
+  type LightHead,
+  lightBlockOf,
+  type SignedHead,
+  signedHead,
+} from './light/block.ts'
 export { compareCheckpoints, floorOf, NO_CHANGES, trustedStart, verifyFit } from './light/checkpoint.ts'
 export { checkpointFile, parseCheckpoint } from './light/checkpoint-file.ts'
 export { forkFile, verifyForkFile } from './light/fork-file.ts'
@@ -48,6 +58,7 @@ export { type Fork, type LightStore, memoryLightStore, openLightStore } from './
 export type { Followed } from './light/sync.ts'
 export * from './limits.ts'
 export type * from './options.ts'
+export { ballotIdOf } from './questions/ballots.ts'
 export { chosenIn } from './questions/chosen.ts'
 export { type CertifiedExchange, noVoteText } from './questions/exchanges.ts'
 export { methodOf, type QuestionMethod } from './questions/method.ts'

@@ -5,7 +5,7 @@
 export { readDeclarationProof as declarationProof } from './archive/declaration.ts'
 export { exportArchive as export, exportArchiveTo as exportTo } from './archive/export.ts'
 export { readUrn as urn } from './archive/urn.ts'
-export { readBlocks as blocks } from './blocks.ts'
+export { readBlock as block, readBlocks as blocks, readHeader as header } from './blocks.ts'
 export { handIn, prepareExchange, prepareLogIn } from './enrolment/log-ins.ts'
 export {
   readCounting as counting,

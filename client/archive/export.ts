@@ -108,7 +108,7 @@ export async function exportArchiveTo(
 ): Promise<CertifiedExport> {
   const known = await readElection(reader, uuid)
   const { board } = known.record
-  if (board === undefined) throw new PsephosError('not-open', `election ${uuid} ${whyNoBoard(known.record)}`)
+  if (board === undefined) throw new PsephosError('not-open', noBoardText(known.record))
   // `stop` is aborted when the caller aborts or the sink fails. A failing sink is not the peer's fault, so
   // the export does not try another peer.
   const stop = new AbortController()
@@ -152,6 +152,11 @@ export async function exportArchiveTo(
     await reader.sleep(BUSY_WAIT_MS)
     stop.signal.throwIfAborted()
   }
+}
+
+/** Says why an election without a board has none. */
+export function noBoardText(record: ElectionRecord): string {
+  return `election ${record.draft.uuid} ${whyNoBoard(record)}`
 }
 
 function whyNoBoard(record: ElectionRecord): string {

@@ -49,7 +49,7 @@ export interface CountJson {
   readonly counts?: readonly (readonly number[])[]
   /** The median grade of each answer. */
   readonly middles?: readonly (string | null)[]
-  /** The points of each answer. */
+  /** The points of each answer. @fraction */
   readonly points?: readonly number[]
   /** The count lacks the rankings on paper. */
   readonly lacksPaperBallots?: true
@@ -65,7 +65,7 @@ interface CountedTie extends Pick<Tie, 'about' | 'by'> {
 }
 
 interface CountedRound {
-  /** The votes of each answer, or null if it has left the count. */
+  /** The votes of each answer, or null if it has left the count. @fraction */
   readonly votes: readonly (number | null)[]
   /** The votes `needed` to win this round, and the votes `of` which that is a majority. */
   readonly majority?: { readonly needed: number; readonly of: number }
@@ -75,6 +75,7 @@ interface CountedRound {
   readonly excluded?: string | undefined
   /**
    * The `votes` that pass `from` an answer to each other one, and those that `ended` without a next choice.
+   * @fraction
    */
   readonly transfer?: {
     readonly from: string | undefined

@@ -112,14 +112,14 @@ export interface QuestionDecision {
     readonly base: string
     /** What the base counts beyond its name: some of `abstentions`, `blank` and `invalid`. */
     readonly plus?: readonly string[]
-    /** Can be a fraction if the base is `perSeat`. */
+    /** Can be a fraction if the base is `perSeat`. @fraction */
     readonly of: number
   }[]
   /** The number of all seats, of those that a tie leaves undecided, and of those that stay empty. */
   readonly seats?: { readonly all: number; readonly undecided: number; readonly empty: number }
   /** The seats and candidates of each list. */
   readonly lists?: readonly DecidedList[]
-  /** The amounts of a budget, in units of the currency, with at most two decimal places. */
+  /** The amounts of a budget, in units of the currency, with at most two decimal places. @fraction */
   readonly money?: {
     readonly currency: string
     readonly budget: number

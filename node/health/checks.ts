@@ -35,9 +35,9 @@ export interface Check {
   readonly name: CheckName
   readonly ok: boolean
   readonly state: 'ok' | 'warn' | 'fail'
-  /** The measured value. Absent if it could not be measured, which is not a failure. */
+  /** The measured value. Absent if it could not be measured, which is not a failure. @fraction */
   readonly value?: number
-  /** The threshold: a maximum, or a minimum for values such as free disk space. */
+  /** The threshold: a maximum, or a minimum for values such as free disk space. @fraction */
   readonly limit: number
   readonly unit: 'blocks' | 'ms' | 'validators' | 'nodes' | 'ballots' | 'bytes' | 'attempts'
   readonly advice?: string

@@ -1,4 +1,5 @@
 /** Limits of the web server. */
+import { assert } from '../../core/base/index.ts'
 
 // ---- settings -------------------------------------------------------------------------------------------------------
 /** Maximum number of other nodes that a web page may query: one for each institution of a large network. */
@@ -169,8 +170,24 @@ export const CROSSING_BYTES: number = 64 * 1024
 // ---- the HTTP API ---------------------------------------------------------------------------------------------------
 /** How long the server and its clients may cache a response of the HTTP API (`api/`). */
 export const API_SECONDS = 5
-/** Maximum total size of the HTTP API's cached responses, in bytes. */
+/** Maximum total size of the responses in each of the HTTP API's two caches, in bytes. */
 export const MAX_API_BYTES: number = 32 * 1024 * 1024
+/**
+ * The limits of the queues for blocks and validators, and for ballots. A full block keeps this thread busy,
+ * and a ballot may wait for the lists of an ended election. Together they have fewer slots than the queue
+ * `own`, so that results always find one there.
+ */
+export const API_QUEUES = {
+  blocks: { atOnce: 1, atOncePerHost: 1, waiting: 1024, waitingPerHost: 256 },
+  ballots: { atOnce: 2, atOncePerHost: 1, waiting: 1024, waitingPerHost: 256 },
+} as const
+/** Maximum number of a block's transactions that are described between two pauses. */
+export const TRANSACTIONS_PER_SLICE = 16
+/**
+ * Maximum number of chunks of all archives that are compressed at once. Compression shares four threads with
+ * the node's database and files.
+ */
+export const MAX_COMPRESSED_CHUNKS = 1
 
 // ---- the thread -----------------------------------------------------------------------------------------------------
 /** How much the web server's thread lowers its priority, so that consensus gets the processor first. */
@@ -197,3 +214,8 @@ export const CERTIFICATE_LOOK_MS = 60_000
  * 30 days before it expires, so if only 14 days are left, the renewal has probably failed.
  */
 export const CERTIFICATE_WARNING_MS: number = 14 * 24 * 3_600_000
+
+assert(
+  API_QUEUES.blocks.atOnce + API_QUEUES.ballots.atOnce < QUESTION_LINES.own.atOnce,
+  'results keep a slot of their own',
+)

@@ -148,19 +148,27 @@ export class Questions {
     return 'done'
   }
 
-  async #stream({ protocol, host, body, call }: Question): Promise<Outcome> {
+  #stream(question: Question): Promise<Outcome> {
+    const { protocol, call } = question
+    // Ignore failures here, because the node's thread logs them.
+    return this.serveLong(question, (ask, signal) =>
+      call.stream(HEADERS, answerBody(protocol, ask, { signal, onFailure: () => undefined })),
+    )
+  }
+
+  /** Waits in the queue for long answers, and then lets `send` ask the node. Its signal aborts with the call. */
+  async serveLong(
+    { protocol, host, body, call }: Question,
+    send: (ask: (signal: AbortSignal) => AsyncIterable<Uint8Array>, signal: AbortSignal) => Promise<void>,
+  ): Promise<Outcome> {
     const signal = signalOf(call)
     const leave = await this.#lines.long.enter(host, signal, call.abort)
     if (leave === undefined) return refuseBusy(call)
     // Archives get no time limit here, because the node itself enforces a minimum download speed for them
     // (`../peers/archive-answer.ts`).
     const timer = protocol === 'archive' ? undefined : setTimeout(call.abort, READING_MS)
-    const chunks = (ended: AbortSignal): AsyncIterable<Uint8Array> =>
-      this.#asker.ask(protocol, host, body, ended)
     try {
-      // Ignore failures here, because the node's thread logs them.
-      const frames = answerBody(protocol, chunks, { signal, onFailure: () => undefined })
-      await call.stream(HEADERS, frames)
+      await send((ended) => this.#asker.ask(protocol, host, body, ended), signal)
       return 'done'
     } finally {
       clearTimeout(timer)

@@ -6,6 +6,7 @@ import { hash } from 'node:crypto'
 import { isIP } from 'node:net'
 import { hostOfIp, WEB_PROTOCOLS, webPath } from '../../network/index.ts'
 import type { Api } from './api/addresses.ts'
+import { sendArchive } from './api/download.ts'
 import type { CallConnection, CallHandler, HttpCall } from './connections/call.ts'
 import type { Headers } from './headers.ts'
 import { type Outcome, type Questions, refuseBusy, withinHold } from './questions.ts'
@@ -84,8 +85,10 @@ async function serveFile(site: Site, path: string, call: HttpCall): Promise<Outc
   const isRead = call.method === 'GET' || call.method === 'HEAD'
   const file = files.get(path === '' ? 'index.html' : path) ?? (await translationsAt(home, path, headers))
   const found = path.startsWith(API)
-    ? await api(path.slice(API.length), isRead)
+    ? await api(path.slice(API.length), isRead, nameOf(site, call))
     : file && { status: 200, file }
+  if (found !== undefined && 'archive' in found)
+    return sendArchive(found.archive, nameOf(site, call), call, questions)
   if (found !== undefined && (isRead || found.status !== 200)) {
     // Count the site's own files as 0 unread bytes, because they stay in memory anyway.
     const bytes = found.file === files.get(path || 'index.html') ? 0 : found.file.content.length

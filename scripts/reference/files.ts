@@ -6,7 +6,7 @@ import { httpPage } from './http.ts'
 import { libraryPage } from './library.ts'
 import { limitsPage } from './limits.ts'
 import { metricsPage } from './metrics.ts'
-import { openApi } from './openapi.ts'
+import { openApi, withOpenEnums } from './openapi.ts'
 import { refusalsPage } from './refusals.ts'
 import { nodeSchema, settingsPage } from './settings.ts'
 
@@ -21,7 +21,7 @@ export async function referenceFiles(): Promise<ReadonlyMap<string, string>> {
       const [api, draft] = [openApi(compiler), draftSchema(compiler)]
       return {
         'library.md': libraryPage(compiler),
-        'openapi.json': json(api),
+        'openapi.json': json(withOpenEnums(api)),
         'http.md': httpPage(api),
         'draft.schema.json': json(draft),
         'drafts.md': draftsPage(draft),

@@ -29,8 +29,11 @@ const TAGS: Readonly<Record<Tag, string>> = {
     A node keeps an answer for ${API_SECONDS} seconds.
     Times that are texts follow ISO 8601. A table begins with a byte order mark, and a cell that a
     spreadsheet would take for a formula begins with an apostrophe.`,
+  Chain: `The rules of the results apply to these paths, too, but no ballot or archive is kept. Base64 has no padding.
+    [The specification](../specification/json.md) says how to verify each answer against the genesis file.`,
   Health: 'A node answers these requests of its operator at the address `httpListen`.',
-  Pages: 'Browsers load these files below the address of the pages.',
+  Pages: `Browsers load these files below the address of the pages. Any website may read the genesis file and
+    the checkpoint from a node.`,
   Clients: 'The pages, the commands and the library query a node at this path, relative to the pages.',
   Certificates:
     'With `pages.acme`, a node also listens on port 80. It redirects all other paths there to the pages.',
@@ -39,19 +42,25 @@ const TAGS: Readonly<Record<Tag, string>> = {
 
 const UNCHANGED: Answer = { description: 'The content still has the tag in `If-None-Match`.' }
 const BUSY: Answer = { description: 'The node is busy. Wait as `Retry-After` says, or ask another node.' }
+const BYTES: Schema = { ...TEXT, format: 'binary' }
+const CHAIN_PATHS = /^(?:head|blocks|validators)\b|\/(?:ballots|archive)\b/
 const NOT_READ = 'The method is neither GET nor HEAD.'
 
 export function openApi(compiler: Compiler): OpenApi {
-  const schemas = new TypeSchemas({ prefix: '#/components/schemas/', isClosed: false }, compiler.checker)
+  const schemas = new TypeSchemas(
+    { prefix: '#/components/schemas/', isClosed: false, hasIntegers: true },
+    compiler.checker,
+  )
   return {
     openapi: '3.1.0',
     info: {
       title: 'The HTTP routes of psephos',
       version: manifest.version,
       description:
-        'Releases may add fields and values, and remove none. So ignore fields that you do not know.',
+        'Releases may add fields and values, and remove none. So ignore fields that you do not know, and expect other values than those listed.',
     },
     servers: server('https://vote.town.example', 'The address of the pages'),
+    security: [],
     tags: Object.entries(TAGS).map(([name, text]) => ({ name, description: oneLine(text) })),
     paths: Object.assign(
       {},
@@ -68,14 +77,35 @@ export function openApi(compiler: Compiler): OpenApi {
   }
 }
 
+/**
+ * Returns the document for generators, which refuse a value that an `enum` lacks. So each choice of texts
+ * becomes an `x-extensible-enum`. A single value stays an `enum`, because it tells the forms of an object apart.
+ */
+export function withOpenEnums(document: OpenApi): object {
+  return JSON.parse(JSON.stringify(document), (_, value) => {
+    if (value?.type !== 'string' || !(value.enum?.length > 1)) return value
+    const { enum: known, ...schema } = value
+    return { ...schema, 'x-extensible-enum': known }
+  })
+}
+
 function results({ typeOf }: Compiler, schemas: TypeSchemas): readonly Paths[] {
   const answers = schemas.propertiesOf(typeOf('node/web/api/types.ts', 'ApiAnswers'))
   const failure = schemas.of(typeOf('node/web/api/types.ts', 'ApiFailure'))
   return Object.entries(answers).map(([path, { description = '', ...schema }]) =>
-    route('Results', `/api/${path}`, description, {
-      200: path.endsWith('.csv') ? answer('The table.', TEXT, 'text/csv') : answer('The answer.', schema),
-      304: UNCHANGED,
-      404: answer('The address, the election or this part of it does not exist.', failure),
+    route(CHAIN_PATHS.test(path) ? 'Chain' : 'Results', `/api/${path}`, description, {
+      ...(path.endsWith('.gz')
+        ? { 200: answer('The file.', BYTES, 'application/gzip') }
+        : {
+            200: path.endsWith('.csv')
+              ? answer('The table.', TEXT, 'text/csv')
+              : answer('The answer.', schema),
+            304: UNCHANGED,
+          }),
+      ...(/\{(?:height|tracker)\}/.test(path) && {
+        400: answer('The height or the tracker is malformed.', failure),
+      }),
+      404: answer('The node has nothing at this address.', failure),
       405: answer(NOT_READ, failure),
       503: answer('The node cannot answer now. If it is overloaded, the body is empty.', failure),
     }),
@@ -134,7 +164,8 @@ function pages({ typeOf }: Compiler, schemas: TypeSchemas): readonly Paths[] {
 }
 
 function others(): readonly Paths[] {
-  const content = { 'application/octet-stream': {} }
+  const content = { 'application/octet-stream': { schema: BYTES } }
+  const form: Schema = { type: 'object', properties: { q: BYTES }, required: ['q'] }
   return [
     route(
       'Clients',
@@ -149,7 +180,7 @@ function others(): readonly Paths[] {
         413: { description: 'The request is too long.' },
         503: BUSY,
       },
-      { requestBody: { content: { 'multipart/form-data': {}, ...content } } },
+      { requestBody: { content: { 'multipart/form-data': { schema: form }, ...content } } },
     ),
     route(
       'Certificates',

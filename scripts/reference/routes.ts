@@ -1,9 +1,11 @@
 /** Builds the parts that describe a route in OpenAPI 3.1. */
+import assert from 'node:assert/strict'
 import { WEB_PROTOCOLS } from '../../network/index.ts'
 import { oneLine } from './markdown.ts'
+import { OPERATIONS } from './operations.ts'
 import type { Schema } from './schema-tables.ts'
 
-export type Tag = 'Results' | 'Health' | 'Pages' | 'Clients' | 'Certificates' | 'Enrolment'
+export type Tag = 'Results' | 'Chain' | 'Health' | 'Pages' | 'Clients' | 'Certificates' | 'Enrolment'
 
 export interface Body {
   readonly content?: Readonly<Record<string, { readonly schema?: Schema }>>
@@ -24,6 +26,8 @@ interface Parameter {
 
 export interface Operation {
   readonly tags: readonly string[]
+  readonly operationId: string
+  readonly summary: string
   readonly description: string
   readonly parameters: readonly Parameter[]
   readonly requestBody?: Body
@@ -33,9 +37,15 @@ export interface Operation {
 export type Paths = Readonly<Record<string, Readonly<Record<string, Operation>>>>
 
 export const TEXT: Schema = { type: 'string' }
+const SCHEMAS: Readonly<Record<string, Schema>> = {
+  protocol: { ...TEXT, enum: WEB_PROTOCOLS },
+  height: { type: 'integer', format: 'int64', minimum: 1 },
+}
 const PARAMETERS: Readonly<Record<string, string>> = {
   uuid: 'The id of an election.',
   id: 'The id of a poll.',
+  height: 'The height of a block.',
+  tracker: "A ballot's tracker. Write `-` for `+`, and `_` for `/`.",
   file: 'A name from `manifest.json`, which lists the hashes of the built files.',
   hash: 'The SHA-256 hash of the file, in hexadecimal.',
   network: 'The first 16 hexadecimal digits of the network id.',
@@ -53,10 +63,20 @@ export function route(
   more: object = {},
 ): Paths {
   const parameters = [...path.matchAll(/\{(\w+)\}/g)].map(([, name = '']): Parameter => {
-    const schema = name === 'protocol' ? { ...TEXT, enum: WEB_PROTOCOLS } : TEXT
+    const schema = SCHEMAS[name] ?? TEXT
     return { name, in: 'path', required: true, description: PARAMETERS[name]!, schema }
   })
-  const operation = { tags: [tag], description: oneLine(description), parameters, ...more, responses }
+  const [operationId, summary] =
+    OPERATIONS[path] ?? assert.fail(`add ${path} to scripts/reference/operations.ts`)
+  const operation = {
+    tags: [tag],
+    operationId,
+    summary,
+    description: oneLine(description),
+    parameters,
+    ...more,
+    responses,
+  }
   return { [path]: { ['requestBody' in more ? 'post' : 'get']: operation } }
 }
 

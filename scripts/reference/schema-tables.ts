@@ -8,6 +8,7 @@ export interface Schema {
   readonly title?: string
   readonly description?: string
   readonly type?: string
+  readonly format?: string
   readonly enum?: readonly unknown[]
   readonly const?: unknown
   readonly default?: unknown

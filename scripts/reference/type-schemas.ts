@@ -1,6 +1,7 @@
 /**
  * Turns TypeScript's types into JSON Schemas, and their comments into descriptions. Each interface
- * becomes a definition. A property's tags `@integer`, `@minimum N` and `@minItems N` narrow it.
+ * becomes a definition. A property's tags `@integer`, `@minimum N` and `@minItems N` narrow it. If
+ * numbers are integers by default, the tag `@fraction` allows any number in all parts of a property.
  */
 import assert from 'node:assert/strict'
 import type { TypeNode } from 'typescript/unstable/ast'
@@ -20,7 +21,12 @@ interface Options {
   readonly prefix: string
   /** Whether objects refuse unknown fields. */
   readonly isClosed: boolean
+  /** Whether numbers are integers by default. */
+  readonly hasIntegers?: boolean
 }
+
+/** Times and weights exceed 32 bits, which some generators assume for an integer without a format. */
+const INTEGER: Schema = { type: 'integer', format: 'int64' }
 
 export class TypeSchemas {
   /** The named types that have occurred so far. */
@@ -35,24 +41,29 @@ export class TypeSchemas {
   }
 
   /** Returns the schema of a type. Throws if the type does not say what its JSON holds. */
-  of(type: Type): Schema {
+  of(type: Type, isWhole: boolean = this.#options.hasIntegers === true): Schema {
+    const of = (part: Type): Schema => this.of(part, isWhole)
     if (type.flags & TypeFlags.Unknown) return {}
     if (type.flags & TypeFlags.Undefined) return { anyOf: [] }
     if (type.flags & TypeFlags.Null) return { type: 'null' }
     if (type.flags & TypeFlags.String) return { type: 'string' }
-    if (type.flags & TypeFlags.Number) return { type: 'number' }
-    if (type.isLiteralType()) return { type: typeof type.value, enum: [type.value] }
-    if (type.isUnionType()) return this.#union(type.getTypes())
+    if (type.flags & TypeFlags.Number) return isWhole ? INTEGER : { type: 'number' }
+    if (type.isLiteralType())
+      return {
+        type: isWhole && Number.isInteger(type.value) ? 'integer' : typeof type.value,
+        enum: [type.value],
+      }
+    if (type.isUnionType()) return this.#union(type.getTypes(), of)
     if (type.isTypeReference() && this.#checker.isArrayType(type))
-      return { type: 'array', items: this.of(this.#checker.getTypeArguments(type)[0]!) }
+      return { type: 'array', items: of(this.#checker.getTypeArguments(type)[0]!) }
     if (type.isTypeReference() && this.#checker.isTupleType(type)) {
-      const prefixItems = this.#checker.getTypeArguments(type).map((one) => this.of(one))
+      const prefixItems = this.#checker.getTypeArguments(type).map(of)
       return { type: 'array', prefixItems, minItems: prefixItems.length, maxItems: prefixItems.length }
     }
     if (!type.isObjectType() && !type.isIntersectionType())
       assert.fail(`the type ${this.#checker.typeToString(type)} has no JSON Schema; declare its fields`)
     const symbol = type.isClassOrInterface() ? type.getSymbol() : undefined
-    if (symbol === undefined) return this.#object(type)
+    if (symbol === undefined) return this.#object(type, isWhole)
     const { name } = symbol
     if (!this.#ids.has(name)) {
       this.#ids.set(name, type.id)
@@ -65,39 +76,44 @@ export class TypeSchemas {
   }
 
   /** Returns the schema of each property of a type. */
-  propertiesOf(type: Type): Record<string, Schema> {
+  propertiesOf(type: Type, isWhole?: boolean): Record<string, Schema> {
     const properties = this.#checker.getPropertiesOfType(type).map((one) => {
-      const schema = { ...this.#comment(one), ...this.of(this.#checker.getTypeOfSymbol(one)!) }
+      const isFraction = one.getJsDocTags(this.#checker).some(({ name }) => name === 'fraction')
+      const schema = {
+        ...this.#comment(one),
+        ...this.of(this.#checker.getTypeOfSymbol(one)!, isFraction ? false : isWhole),
+      }
       return [one.name, { ...schema, ...this.#limits(one) }] as const
     })
     // A property that can only be undefined never appears in JSON.
     return Object.fromEntries(properties.filter(([, { anyOf }]) => anyOf?.length !== 0))
   }
 
-  #object(type: Type): Schema {
+  #object(type: Type, isWhole?: boolean): Schema {
     const [index] = this.#checker.getIndexInfosOfType(type)
-    if (index !== undefined) return { type: 'object', additionalProperties: this.of(index.valueType) }
+    if (index !== undefined)
+      return { type: 'object', additionalProperties: this.of(index.valueType, isWhole) }
     const mayLack = (one: Name): boolean =>
       (one.flags & SymbolFlags.Optional) !== 0 ||
       this.#checker.isTypeAssignableTo(this.#checker.getUndefinedType(), this.#checker.getTypeOfSymbol(one)!)
     const required = this.#checker.getPropertiesOfType(type).flatMap((one) => (mayLack(one) ? [] : one.name))
     return {
       type: 'object',
-      properties: this.propertiesOf(type),
+      properties: this.propertiesOf(type, isWhole),
       ...(required.length > 0 && { required }),
       ...(this.#options.isClosed && { additionalProperties: false }),
     }
   }
 
-  #union(types: readonly Type[]): Schema {
+  #union(types: readonly Type[], of: (part: Type) => Schema): Schema {
     // The compiler sorts by name, but the source has the usual case first.
     const placeOf = (one: Type): number =>
       (one.isClassOrInterface() && one.getSymbol()?.declarations[0]?.index) || 0
     const all = types
       .filter(({ flags }) => !(flags & TypeFlags.Undefined))
       .sort((a, b) => placeOf(a) - placeOf(b))
-      .map((one) => this.of(one))
-    const literals = ['boolean', 'number', 'string'].flatMap((type): Schema[] => {
+      .map(of)
+    const literals = ['boolean', 'integer', 'number', 'string'].flatMap((type): Schema[] => {
       const values = all.flatMap((one) => (one.type === type && one.enum) || [])
       if (type === 'boolean' && values.length === 2) return [{ type }]
       return values.length === 0 ? [] : [{ type, enum: values }]

@@ -71,6 +71,8 @@ export const READERS: Readonly<Record<string, string>> = {
   'apps/office/plans/ending/succession.ts readDecisions': 'decodeGovernanceProof',
   'apps/office/files.ts readAtMost': 'nothing: it only joins bytes',
   'client/blocks.ts readBlocks': 'decodeCertifiedBlock, decodeBlock',
+  'client/blocks.ts readBlock': 'decodeCertifiedBlock, decodeBlock',
+  'client/blocks.ts readHeader': 'decodeLightBlock',
   'client/blocks.ts readOldBlocks': 'decodeCertifiedBlock, decodeBlock',
   'client/voter.ts openLightClient': 'parseGenesis, openLightStore',
   'client/voter.ts openVoter': 'parseGenesis, openLightStore',

@@ -39,6 +39,8 @@ describe('the guide to voting with commands', () => {
     await ada.follows(GUIDE, 'psephos compare')
     await ada.sees('today.bel extends yesterday.bel')
     await ada.follows(GUIDE, 'light sync')
+    await ada.follows(GUIDE, 'light block')
+    await ada.sees(/height +1\b.*signed by +\d of \d/)
     const watch = await ada.starts('psephos light watch --genesis genesis.json --store ./light', /\d\d:\d\d/)
     await watch.interrupt()
 

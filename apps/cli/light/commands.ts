@@ -1,6 +1,6 @@
-/** Defines the commands `light sync`, `watch`, `show` and `check`. */
-import type { Command } from '../command.ts'
-import { TRUSTING_DAYS_MAX } from '../limits.ts'
+/** Defines the commands `light sync`, `watch`, `block`, `show` and `check`. */
+import { type Command, wholeNumber } from '../command.ts'
+import { HEIGHT_MAX, TRUSTING_DAYS_MAX } from '../limits.ts'
 
 const STORE = 'a directory for what is trusted, where the next run continues'
 
@@ -38,6 +38,8 @@ follow from there, and a fork that former validators have signed no longer stops
     .examples('psephos light watch --genesis genesis.json --store ./light')
     .runs(async () => (await import('./light.ts')).runLightWatch)
 
+  defineBlock(light)
+
   light
     .command('show')
     .description('show what a store has, offline: the trusted head, its age, the validators, a fork')
@@ -51,6 +53,24 @@ The exit code is 1 if a fork was found.`)
     .runs(async () => (await import('./light.ts')).runLightShow)
 
   defineCheck(light)
+}
+
+function defineBlock(light: Command): void {
+  following(light.command('block'))
+    .description('fetch a block, verify it, and show its header and its transactions')
+    .argument('<height>', 'the height of the block; light sync shows the newest', wholeNumber(1, HEIGHT_MAX))
+    .explain(`
+The client follows the validators from the genesis file to this height. It checks that a quorum of them signed
+the block's header, and that the header names exactly these transactions. It does not verify the proofs inside
+ballots; psephos verify does that for an election.
+
+With --json, the output has whole ids, and the bytes of the header, the signatures and each transaction. A node
+that serves pages has the same fields at api/blocks/HEIGHT.json.`)
+    .examples(
+      'psephos light block 1 --genesis genesis.json',
+      'psephos light block 42 --home ./town/node-1 --json',
+    )
+    .runs(async () => (await import('./light.ts')).runLightBlock)
 }
 
 function defineCheck(light: Command): void {

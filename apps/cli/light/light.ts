@@ -1,6 +1,6 @@
 /**
- * Implements `psephos light sync`, `watch`, `show` and `check`. These commands follow the chain by its block
- * headers, and trust a header only if a quorum has signed it.
+ * Implements `psephos light sync`, `watch`, `block`, `show` and `check`. These commands follow the chain by
+ * its block headers, and trust a header only if a quorum has signed it.
  */
 import { readdir } from 'node:fs/promises'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -22,6 +22,8 @@ import {
 } from '../../../client/index.ts'
 import { durationText, isoTime, shell, toHex } from '../../../core/base/index.ts'
 import { longestRestMs } from '../../../core/ledger/index.ts'
+import { blockView } from '../../../node/web/api/chain.ts'
+import type { BlockDetails } from '../../../node/web/api/chain-types.ts'
 import { openLevelDatabase } from '../../../storage/index.ts'
 import { interrupted, isFailure, OfficeError, ofFile, orFail } from '../../office/error.ts'
 import { makePrivateDirectory, readText, writeNewFile } from '../../office/files.ts'
@@ -106,6 +108,39 @@ export async function runLightWatch(options: LightOptions, context: Context): Pr
       await wait(LIGHT_WATCH_MS, undefined, { signal }).catch(unlessAborted)
     }
     context.end({ ok: true, network: toHex(trust.networkId), heads, ...(last && { head: headJson(last) }) })
+  })
+}
+
+export async function runLightBlock(height: number, options: LightOptions, context: Context): Promise<void> {
+  await withLight(options, context, async ({ store, client }) => {
+    try {
+      const { head } = orFail(await client.light.sync({ signal: context.signal() }).catch(interrupted))
+      if (height > head.height)
+        throw new OfficeError(
+          'unknown-block',
+          `there is no block ${height} yet: the peers' newest is ${head.height}; name a lower height`,
+        )
+      const block = await client.block(height)
+      const [view, genesis] = [await blockView(block), await client.genesis()]
+      const { network, validators } = genesis.at(height)
+      const signers = block.head.certificate.signatures.map(({ validator }) => validators[validator]?.name)
+      context.say(
+        pairs([
+          ['network', network],
+          ['height', String(height)],
+          ['time', view.time],
+          ['block', view.block],
+          ['parent', view.parent],
+          ['state', view.stateRoot],
+          ['signed by', `${signers.length} of ${validators.length}: ${signers.join(', ')}`],
+        ]),
+        '',
+        transactionsText(view),
+      )
+      context.end({ ok: true, ...view })
+    } finally {
+      await keepFork(store.fork() ?? store.settledFork(), options, context)
+    }
   })
 }
 
@@ -249,6 +284,16 @@ function headText(
     ['block', blockId],
     ['validators', `${validators.length}: ${namesOf(genesis, 'validator', validators).join(', ')}`],
   ])
+}
+
+function transactionsText({ transactions }: BlockDetails): string {
+  if (transactions.length === 0) return 'The block has no transactions.'
+  const rows = transactions.map(({ kind, elections, tracker, id }) => [
+    kind,
+    elections.join(', '),
+    tracker ?? id.slice(0, 16),
+  ])
+  return table([['kind', 'election', 'id or tracker'], ...rows])
 }
 
 function watchLine({ height, time, blockId }: LightHead, peers: number): string {

@@ -119,9 +119,10 @@ export interface ListsRule extends ContestRule {
 /** Projects are funded in the order of their votes. Amounts have at most two decimal places. */
 export interface BudgetRule extends ContestRule {
   readonly kind: 'budget'
+  /** The money that the projects can get. @fraction */
   readonly amount: number
   readonly currency: string
-  /** The cost of each answer. */
+  /** The cost of each answer. @fraction */
   readonly costs: readonly number[]
   /** Whether the count skips a project that costs more than is left, or stops there. */
   readonly tooCostly: 'skip' | 'stop'

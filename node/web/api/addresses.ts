@@ -1,19 +1,21 @@
 /**
- * Serves the HTTP API under `api/`, which gives news sites and other software the elections, results and
- * polls as JSON and CSV. Each response is cached for a few seconds and shared by all clients.
+ * Serves the HTTP API under `api/`, which gives news sites and other software the elections, results,
+ * polls and blocks as JSON and CSV. Most responses are cached for a few seconds and shared by all clients.
  */
 import { createHash } from 'node:crypto'
 import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
-import { asResult } from '../../../client/index.ts'
+import { asResult, noBoardText } from '../../../client/index.ts'
 import { POLL_HEADING, pollRows, resultHeading, resultRows } from '../../../client/records/index.ts'
 import { csvLine, utf8 } from '../../../core/base/index.ts'
 import { ANSWER_HEADERS } from '../headers.ts'
-import { API_SECONDS, MAX_API_BYTES } from '../limits.ts'
+import { API_QUEUES, API_SECONDS, MAX_API_BYTES, RETRY_AFTER_S } from '../limits.ts'
+import { RequestQueue } from '../request-queue.ts'
 import { SharedAnswers } from '../shared-answers.ts'
 import type { ReadyFile } from '../static.ts'
+import { ballotAnswer, blockAnswer, headAnswer, validatorsAnswer } from './chain.ts'
 import { ApiError, type Reading } from './reading.ts'
-import type { ApiAnswers, ApiErrorCode, ApiFailure, Table } from './types.ts'
+import type { ApiAnswers, ApiErrorCode, ApiFailure, ArchiveDownload, Table } from './types.ts'
 import {
   companionView,
   ELECTIONS_HEADING,
@@ -29,13 +31,15 @@ import {
 export interface ApiAnswer {
   readonly status: number
   readonly file: ReadyFile
+  /** Set for an error. */
+  readonly code?: ApiErrorCode
 }
 
 /** A value to write as JSON, a table, or the finished text of a JSON file. */
 type Content = object | Table | string
 
-/** Creates the content for a URL. `id` is the part of the URL that names an election or a poll. */
-type Make<T> = (read: Reading, id: string) => Promise<T | string>
+/** Creates the content for a URL. `id` is the part of the URL that names an election, a poll or a height. */
+type Make<T> = (read: Reading, id: string, tracker: string) => Promise<T | string>
 
 const ADDRESSES: { readonly [Path in keyof ApiAnswers]: Make<ApiAnswers[Path]> } = {
   'elections.json': async (read) => electionsView(await read((client) => asResult(client.elections()))),
@@ -55,69 +59,127 @@ const ADDRESSES: { readonly [Path in keyof ApiAnswers]: Make<ApiAnswers[Path]> }
     proofsView((await read((client) => asResult(client.result(uuid)))).value.record),
   'elections/{uuid}/companion.json': async (read, uuid) =>
     companionView((await read((client) => asResult(client.electionWithoutVotes(uuid)))).value.record),
+  'elections/{uuid}/archive.bel.gz': async (read, uuid) => {
+    const { record } = (await read((client) => asResult(client.electionWithoutVotes(uuid)))).value
+    if (record.board === undefined) throw new ApiError('no-archive', noBoardText(record))
+    return { archive: uuid }
+  },
+  'elections/{uuid}/ballots/{tracker}.json': ballotAnswer,
   'polls/{id}.json': async (read, id) => pollView(await read((client) => asResult(client.poll(id)))),
   'polls/{id}.csv': async (read, id) => {
     const poll = (await read((client) => asResult(client.poll(id)))).value
     const questions = poll.electorates[0]?.read.record.draft.questions ?? []
     return [resultHeading(questions, POLL_HEADING), ...pollRows(poll)]
   },
+  'head.json': headAnswer,
+  'blocks/{height}.json': blockAnswer,
+  'validators/{height}.json': validatorsAnswer,
 }
 
-const PATTERNS = Object.entries(ADDRESSES).map(([path, make]) => ({
-  pattern: new RegExp(`^${path.replaceAll('.', '\\.').replace(/\{\w+\}/, '([^/]+)')}$`),
-  make,
-}))
+type Path = keyof ApiAnswers
+type QueueName = keyof typeof API_QUEUES
+
+/** The addresses of which a visitor can name endlessly many, and whose answers need the node's disk. */
+const QUEUED: Readonly<Partial<Record<Path, QueueName>>> = {
+  'blocks/{height}.json': 'blocks',
+  'validators/{height}.json': 'blocks',
+  'elections/{uuid}/ballots/{tracker}.json': 'ballots',
+}
+
+const ROUTES = Object.entries(ADDRESSES).map(([path, make]) => {
+  // A tracker may contain slashes.
+  const source = path.replaceAll('.', '\\.').replace('{tracker}', '(.+)')
+  return {
+    pattern: new RegExp(`^${source.replace(/\{\w+\}/, '([^/]+)')}$`),
+    make,
+    queue: QUEUED[path as Path],
+  }
+})
 
 /** The message for every error that is caused by this node or its network, and not by the request. */
 const UNAVAILABLE =
   'this node cannot answer now; try again in a minute, or ask the node of another institution'
-/** Error codes that are answered with 404: the URL, the election, or a part of it does not exist. */
-const NOT_FOUND: readonly ApiErrorCode[] = [
-  'unknown-address',
-  'unknown-election',
-  'not-tallied',
-  'no-proofs',
-  'no-companion',
-]
+const STATUS: Readonly<Record<ApiErrorCode, number>> = {
+  'invalid-parameter': 400,
+  'unknown-address': 404,
+  'unknown-election': 404,
+  'unknown-block': 404,
+  'not-tallied': 404,
+  'no-archive': 404,
+  'no-proofs': 404,
+  'no-companion': 404,
+  'read-only': 405,
+  unavailable: 503,
+}
 
 /**
  * Answers a request for a path below `api/`, given without that prefix. `isRead` is false for methods other
- * than GET and HEAD. Errors are JSON with a code and a message.
+ * than GET and HEAD, and `host` is a pseudonym of the client's address. Errors are JSON with a code and a
+ * message.
  */
-export type Api = (address: string, isRead: boolean) => Promise<ApiAnswer>
+export type Api = (address: string, isRead: boolean, host?: string) => Promise<ApiAnswer | ArchiveDownload>
 
 /** Creates the API, which gets its data through `reading`. */
 export function createApi(reading: Reading): Api {
-  const shared = new SharedAnswers<ApiAnswer>(
-    API_SECONDS * 1000,
-    MAX_API_BYTES,
-    // Never cache a 503. Otherwise an attacker could provoke one, and all clients would get it.
-    ({ status, file }) => (status === 503 ? Number.POSITIVE_INFINITY : file.content.length),
-  )
-  const make = async (address: string): Promise<ApiAnswer> => {
-    try {
-      for (const { pattern, make } of PATTERNS) {
-        const found = pattern.exec(address)
-        if (found !== null) return await answerOf(200, await make(reading, found[1] ?? ''))
-      }
-      throw new ApiError('unknown-address', 'there is no such address; begin with api/elections.json')
-    } catch (error) {
-      if (!(error instanceof ApiError)) throw error
-      const code = NOT_FOUND.find((one) => one === error.code)
-      return code ? errorAnswer(404, code, error.message) : errorAnswer(503, 'unavailable', UNAVAILABLE)
-    }
+  // Blocks have a cache of their own, so that they never take the room of a result.
+  const [shared, sharedBlocks] = [createCache(), createCache()]
+  const queues = {
+    blocks: new RequestQueue(API_QUEUES.blocks),
+    ballots: new RequestQueue(API_QUEUES.ballots),
   }
-  return async (address, isRead) =>
-    isRead
-      ? (await shared.get(address, () => make(address)))!
-      : errorAnswer(405, 'read-only', 'these addresses can only be read: use GET')
+  return async (address, isRead, host = '') => {
+    if (!isRead) return errorAnswer('read-only', 'these addresses can only be read: use GET')
+    const route = ROUTES.find(({ pattern }) => pattern.test(address))
+    const load = (): ReturnType<Api> => answerAt(address, route, reading)
+    if (route?.queue === undefined) return (await shared.get(address, load))!
+    const known = sharedBlocks.known(address)
+    if (known !== undefined) return known
+    // Wait outside the cache, so that the refusal of one host does not reach the others.
+    const leave = await queues[route.queue].enter(host)
+    if (leave === undefined) return unavailable()
+    return (await (route.queue === 'blocks' ? sharedBlocks.get(address, load) : load()).finally(leave))!
+  }
 }
 
-function errorAnswer(status: number, code: ApiErrorCode, message: string): Promise<ApiAnswer> {
-  return answerOf(status, { error: { code, message } } satisfies ApiFailure)
+/** Returns the answer of a node that is busy or has failed. */
+export function unavailable(): Promise<ApiAnswer> {
+  return errorAnswer('unavailable', UNAVAILABLE)
 }
 
-async function answerOf(status: number, value: Content): Promise<ApiAnswer> {
+function createCache(): SharedAnswers<ApiAnswer | ArchiveDownload> {
+  return new SharedAnswers(API_SECONDS * 1000, MAX_API_BYTES, (answer) => {
+    if ('archive' in answer) return 0
+    // Never cache a 503. Otherwise an attacker could provoke one, and all clients would get it. Never cache
+    // a missing block either, because the head may name it a moment later.
+    const isBrief = answer.code === 'unavailable' || answer.code === 'unknown-block'
+    return isBrief ? Number.POSITIVE_INFINITY : answer.file.content.length
+  })
+}
+
+async function answerAt(
+  address: string,
+  route: (typeof ROUTES)[number] | undefined,
+  reading: Reading,
+): ReturnType<Api> {
+  if (route === undefined)
+    return errorAnswer('unknown-address', 'there is no such address; begin with api/elections.json')
+  try {
+    const [, id = '', tracker = ''] = route.pattern.exec(address)!
+    const content = await route.make(reading, id, tracker)
+    if (typeof content === 'object' && 'archive' in content) return content
+    // No cache keeps a ballot, because programs ask again until it is final.
+    return await answerOf(200, content, route.queue !== 'ballots')
+  } catch (error) {
+    if (!(error instanceof ApiError)) throw error
+    return error.code in STATUS ? errorAnswer(error.code as ApiErrorCode, error.message) : unavailable()
+  }
+}
+
+async function errorAnswer(code: ApiErrorCode, message: string): Promise<ApiAnswer> {
+  return { ...(await answerOf(STATUS[code], { error: { code, message } } satisfies ApiFailure)), code }
+}
+
+async function answerOf(status: number, value: Content, mayCache = false): Promise<ApiAnswer> {
   // The CSV starts with a byte order mark. Without it, Excel would decode the text with the local code page.
   const [type, text] = Array.isArray(value)
     ? ['text/csv', `\ufeff${value.map((cells) => `${csvLine(cells)}\n`).join('')}`]
@@ -125,8 +187,9 @@ async function answerOf(status: number, value: Content): Promise<ApiAnswer> {
   const content = utf8(text)
   const headers = {
     ...ANSWER_HEADERS,
-    'cache-control': status === 200 ? `public, max-age=${API_SECONDS}` : 'no-cache',
+    'cache-control': mayCache ? `public, max-age=${API_SECONDS}` : 'no-cache',
     'content-type': `${type}; charset=utf-8`,
+    ...(status === 503 && { 'retry-after': String(RETRY_AFTER_S) }),
   }
   const etag = `W/"${createHash('sha256').update(content).digest('base64url').slice(0, 22)}"`
   return { status, file: { name: '', content, headers, etag, gzip: await promisify(gzip)(content) } }

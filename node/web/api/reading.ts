@@ -12,8 +12,11 @@ import { type Answerer, NetworkError, type Protocol, type Transport } from '../.
 /** A value that the client library read, with the node's raw answers that prove the value. */
 export interface Read<T> {
   readonly value: T
-  /** Returns the chunks of the node's answer to a request. Empty if the client did not send that request. */
-  readonly answerTo: (protocol: Protocol, request: Uint8Array) => readonly Uint8Array[]
+  /**
+   * Returns the chunks of the node's answer to a request, or else to the last request of a protocol. Empty if
+   * the client did not send such a request.
+   */
+  readonly answerTo: (protocol: Protocol, request?: Uint8Array) => readonly Uint8Array[]
 }
 
 /** Runs one query with the client. Fails with an {@link ApiError}. */
@@ -40,7 +43,8 @@ export async function openReading(
   const keeping = new AsyncLocalStorage<Kept>()
   const trust = { genesis: unwrap(parseGenesis(options.genesis)), networkId: options.networkId }
   const createTransport = async (): Promise<Transport> => ownTransport(ask, () => keeping.getStore())
-  const { reader } = await connect({ trust, peers: [NODE] }, { createTransport })
+  // A busy node is not asked again, because the repeated request would keep its slot for minutes.
+  const { reader } = await connect({ trust, peers: [NODE] }, { createTransport, inLineMs: 0 })
   const client = clientOf(reader)
   return async (question) => {
     const kept: Kept = new Map()
@@ -52,8 +56,8 @@ export async function openReading(
 
 const NODE = 'this node'
 
-function keyOf(protocol: Protocol, request: Uint8Array): string {
-  return `${protocol} ${toHex(request)}`
+function keyOf(protocol: Protocol, request?: Uint8Array): string {
+  return request === undefined ? protocol : `${protocol} ${toHex(request)}`
 }
 
 /** Creates a transport whose only peer is this node. */
@@ -74,7 +78,7 @@ function ownTransport(ask: Answerer, keptNow: () => Kept | undefined): Transport
     penalise: () => undefined,
     request: (_, protocol, request, signal = new AbortController().signal) => {
       const chunks: Uint8Array[] = []
-      keptNow()?.set(keyOf(protocol, request), chunks)
+      keptNow()?.set(keyOf(protocol, request), chunks).set(keyOf(protocol), chunks)
       return keep(ask(protocol, NODE, request, signal), chunks)
     },
   }

@@ -15,9 +15,23 @@ import type {
   Phase,
   PlanChange,
 } from '../../../core/ledger/index.ts'
+import type {
+  BallotDetails,
+  BlockDetails,
+  Certificate,
+  HeaderCertificate,
+  HeaderDetails,
+  ValidatorList,
+} from './chain-types.ts'
 
 /** The rows of a CSV table. */
 export type Table = readonly (readonly string[])[]
+
+/** An archive, which is sent while the node makes it. */
+export type ArchiveDownload = {
+  /** The id of its election. */
+  readonly archive: string
+}
 
 /** The answer at each address below `api/`. */
 export interface ApiAnswers {
@@ -35,6 +49,13 @@ export interface ApiAnswers {
   readonly 'elections/{uuid}/proofs.json': ReturnType<typeof proofsJson>
   /** The election's companion, byte for byte. Save it as NAME.companion beside the archive NAME.bel. */
   readonly 'elections/{uuid}/companion.json': CompanionFile
+  /** The election's Belenios archive, compressed. After `gunzip`, audit it with the proofs and the companion. */
+  readonly 'elections/{uuid}/archive.bel.gz': ArchiveDownload
+  /**
+   * Whether a ballot is on the board, and whether it counts. An unknown tracker is no error. This is for
+   * observers: a voter's page asks by POST, so that no proxy logs the tracker beside the voter's address.
+   */
+  readonly 'elections/{uuid}/ballots/{tracker}.json': BallotDetails
   /** A poll: the result of each electorate, and their sum. Only this address verifies a poll. */
   readonly 'polls/{id}.json': PollResult
   /**
@@ -42,6 +63,12 @@ export interface ApiAnswers {
    * each other description. It gives the uuid for a name without a visible character.
    */
   readonly 'polls/{id}.csv': Table
+  /** The header of this node's newest block. A network that rests makes no block for minutes. */
+  readonly 'head.json': HeaderDetails
+  /** A block with its transactions. */
+  readonly 'blocks/{height}.json': BlockDetails
+  /** The validators of a height, with the header that names them. */
+  readonly 'validators/{height}.json': ValidatorList
 }
 
 export type ApiErrorCode =
@@ -49,6 +76,12 @@ export type ApiErrorCode =
   | 'unknown-address'
   /** The network has no such election or poll. */
   | 'unknown-election'
+  /** The height is above this node's newest block. */
+  | 'unknown-block'
+  /** The height or the tracker is malformed. */
+  | 'invalid-parameter'
+  /** The election has not opened. */
+  | 'no-archive'
   /** The election has no result. */
   | 'not-tallied'
   /** The election was decrypted before protocol version 4. */
@@ -69,18 +102,8 @@ export interface ApiFailure {
   }
 }
 
-/** Proves an answer, so that you need not trust the server. */
-export interface Certificate {
-  /** The header of a block, in Base64. */
-  readonly header: string
-  /** The validators' signatures on that header, in Base64. */
-  readonly signatures: string
-  /** The proof that the election is in the state of that block, in Base64. */
-  readonly proof: string
-}
-
 /** Proves one page of the list of elections. */
-export interface ListCertificate extends Omit<Certificate, 'proof'> {
+export interface ListCertificate extends HeaderCertificate {
   /** The index of the page's first election. */
   readonly from: number
   /** A proof for each election of the page, in Base64. */

@@ -13,7 +13,7 @@ import {
   waitingText,
 } from '../../../client/index.ts'
 import { countJson, type Decision, decide, decisionField } from '../../../client/verdict/index.ts'
-import { isoTime, toBase64, unwrap } from '../../../core/base/index.ts'
+import { isoTime, toBase64 } from '../../../core/base/index.ts'
 import { type Counts, proofsJson } from '../../../core/election/index.ts'
 import { exchangesAmong } from '../../../core/election/internal.ts'
 import { splitDescription } from '../../../core/election/rules/index.ts'
@@ -27,11 +27,12 @@ import {
   seriesIdIn,
   statusOf,
 } from '../../../core/ledger/index.ts'
-import { decodeCertifiedAnswer, encodeElectionsRequest, encodeUuid } from '../../../network/index.ts'
+import { encodeElectionsRequest, encodeUuid } from '../../../network/index.ts'
+import { certificateIn } from './chain.ts'
+import type { Certificate } from './chain-types.ts'
 import { courseView, plansView } from './changes.ts'
 import { ApiError, type Read } from './reading.ts'
 import type {
-  Certificate,
   ElectionDetails,
   ElectionList,
   ElectionResult,
@@ -278,9 +279,4 @@ function listCertificates(read: Read<unknown>, length: number): readonly ListCer
     from += 1 + others.length
   }
   return found
-}
-
-function certificateIn(chunk: Uint8Array): Certificate {
-  const { head, proof } = unwrap(decodeCertifiedAnswer(chunk))
-  return { header: toBase64(head.header), signatures: toBase64(head.certificate), proof: toBase64(proof) }
 }

@@ -89,6 +89,11 @@ export class HttpCall {
     if (this.#begin(status, all, hasBody) && hasBody) this.#write(bytes)
   }
 
+  /** Answers HEAD for content whose length is not known. */
+  sendHeaders(headers: OutgoingHttpHeaders): void {
+    this.#begin(200, headers, false)
+  }
+
   /** Sends one or more parts as fast as the client reads them. Rejects if the call closes before the end. */
   async stream(headers: OutgoingHttpHeaders, parts: AsyncIterable<Uint8Array>): Promise<void> {
     let wake = (): void => undefined

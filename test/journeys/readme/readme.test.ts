@@ -130,6 +130,8 @@ async function watch({ first, second, next }: Reader): Promise<void> {
   await second.sees(/height \d+ .* by (?:one peer|\d peers)/)
   await second.interrupt()
   assertFits(second)
+  const head = await second.run(next('curl').replace('PORT', new URL(addresses(first, '/')[0]!).port))
+  assert.match(head.replaceAll('\n', ''), /"height":[1-9].*"certificate":\{"header":/)
   second.type(next('psephos top'))
   for (const name of ['node-2', 'node-3', 'node-4']) await second.sees(new RegExp(`${name} .{0,30}\\bup\\b`))
   assert.deepEqual(second.cutLines, [])

@@ -6,13 +6,18 @@ import { Ajv2020 } from 'ajv/dist/2020.js'
 import type { OpenApi } from '../../../scripts/reference/openapi.ts'
 import { ROOT } from '../source/source-files.ts'
 
-/** The document. It allows the fields of later releases, but this copy refuses every unknown field. */
+/** The document. It allows the fields and values of later releases, but this copy refuses them. */
 export const OPEN_API: OpenApi = JSON.parse(
   readFileSync(join(ROOT, 'docs/reference/openapi.json'), 'utf8').replaceAll('#/components/schemas/', ''),
-  (_, value) => (value?.properties === undefined ? value : { ...value, additionalProperties: false }),
+  (_, value) => {
+    if (value?.properties !== undefined) return { ...value, additionalProperties: false }
+    if (value?.['x-extensible-enum'] === undefined) return value
+    const { 'x-extensible-enum': known, ...schema } = value
+    return { ...schema, enum: known }
+  },
 )
 
-const AJV = new Ajv2020({ schemas: OPEN_API.components.schemas })
+const AJV = new Ajv2020({ schemas: OPEN_API.components.schemas, formats: { int64: true, binary: true } })
 
 export interface Received {
   readonly status: number

@@ -16,7 +16,7 @@ import {
   verifyListed,
 } from '../../../core/ledger/index.ts'
 import type { Answerer } from '../../../network/index.ts'
-import { type Api, createApi } from '../../../node/web/api/addresses.ts'
+import { type Api, type ApiAnswer, createApi } from '../../../node/web/api/addresses.ts'
 import { ApiError, openReading } from '../../../node/web/api/reading.ts'
 import { aPeer, viewOf } from '../../support/client/certified-peers.ts'
 import { aClosedMayor, aFailedCount, countMayor, declareMayor } from '../../support/client/declared.ts'
@@ -75,7 +75,7 @@ async function anApi(chain: TestChain): Promise<{ readonly api: Api; readonly as
 }
 
 const textOf = async (api: Api, address: string, status = 200): Promise<string> => {
-  const answer = await api(address, true)
+  const answer = (await api(address, true)) as ApiAnswer
   const text = Buffer.from(answer.file.content).toString()
   assert.equal(answer.status, status, text)
   assert.equal(answer.file.headers['access-control-allow-origin'], '*')
@@ -264,7 +264,7 @@ describe('the addresses for software', () => {
     const silent: Answerer = () => assert.fail('there is no block yet')
     const early = createApi(await openReading({ networkId, genesis: genesisFile(genesis) }, silent))
     assert.equal((await jsonOf(early, 'elections.json', 503)).error.code, 'unavailable')
-    const written = await api('elections.json', false)
+    const written = (await api('elections.json', false)) as ApiAnswer
     assert.equal(written.status, 405)
   })
 })
@@ -382,7 +382,7 @@ describe('a refusal below api/', () => {
       asked++
       throw new ApiError('unreachable', 'busy')
     })
-    for (const _ of [1, 2]) assert.equal((await api('elections.json', true)).status, 503)
+    for (const _ of [1, 2]) assert.equal(((await api('elections.json', true)) as ApiAnswer).status, 503)
     assert.equal(asked, 2)
   })
 })

@@ -2,6 +2,7 @@
 import { strict as assert } from 'node:assert'
 import { hash } from 'node:crypto'
 import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { type IncomingMessage, type RequestOptions, request } from 'node:http'
 import { join } from 'node:path'
@@ -29,6 +30,7 @@ import { aChain, closeElection, extend, type TestChain } from '../../support/led
 import { aTalliedPoll } from '../../support/ledger/polls.ts'
 import { aNodeNetwork } from '../../support/node/node-network.ts'
 import { assertDocumented, OPEN_API, routesOf } from '../../support/node/openapi.ts'
+import { ROOT } from '../../support/source/source-files.ts'
 
 type Call = readonly [path: string, status: number, options?: RequestOptions & { body?: Uint8Array }]
 
@@ -77,7 +79,7 @@ function aCount(rules: Rules, answers: readonly ('Yes' | 'No')[], paper = false)
 
 const SEAT: Rules = { questions: [{ kind: 'seats', seats: 1 }] }
 const BUDGET: Rules = {
-  questions: [{ kind: 'budget', amount: 9, currency: 'EUR', costs: [5, 6], tooCostly: 'skip' }],
+  questions: [{ kind: 'budget', amount: 9.5, currency: 'EUR', costs: [5.25, 6], tooCostly: 'skip' }],
 }
 const VERDICTS: readonly (readonly [status: string, title: string, scene: () => Scene])[] = [
   ['carried', 'a motion', () => aCount({ questions: [MOTION] }, ['Yes'])],
@@ -113,20 +115,26 @@ describe('the OpenAPI document', () => {
         try {
           await call(web.url, [['/api/elections.json', 503]])
           await fill()
-          const api = [...routesOf('Results')].map((path) =>
-            path.replace('{uuid}', uuids[0]!).replace('{id}', id),
+          const api = [...routesOf('Results', 'Chain')].map((path) =>
+            path
+              .replace('{uuid}', uuids[0]!)
+              .replace('{id}', id)
+              .replace('{height}', '1')
+              .replace('{tracker}', 'A'.repeat(43)),
           )
           const files = ['/', '/index.html', '/site.json', '/genesis.json', '/checkpoint.json', translation]
           const question = `/${webPath(networkId, 'election')}`
           const answered = await call(web.url, [
             ...[...api, ...files].flatMap((path): Call[] => [
               [path, 200],
-              [path, 304, { headers: { 'if-none-match': '*' } }],
+              [path, path.endsWith('.gz') ? 200 : 304, { headers: { 'if-none-match': '*' } }],
               [path, 405, { method: 'POST' }],
             ]),
             [`/api/elections/${uuids[2]}.json`, 200],
             [`/api/elections/${uuids[2]}/result.csv`, 404],
             ['/api/elections/11111111111111.json', 404],
+            ['/api/blocks/0.json', 400],
+            ['/api/validators/9999.json', 404],
             ['/missing.js', 404],
             [question, 200, { method: 'POST', body: encodeUuid(uuids[0]!) }],
             [question, 405],
@@ -137,7 +145,7 @@ describe('the OpenAPI document', () => {
             ],
             [`${question}0`, 404, { method: 'POST' }],
           ])
-          assert.deepEqual(new Set(answered), routesOf('Results', 'Pages', 'Clients'))
+          assert.deepEqual(new Set(answered), routesOf('Results', 'Chain', 'Pages', 'Clients'))
         } finally {
           await web.stop()
         }
@@ -199,6 +207,13 @@ describe('the OpenAPI document', () => {
   it('has no verdict that these tests leave out', () => {
     const documented = OPEN_API.components.schemas.QuestionDecision?.properties?.status?.enum
     assert.deepEqual(new Set(VERDICTS.map(([status]) => status)), new Set(documented))
+  })
+
+  it('gives each route an id of its own, and leaves every choice of texts open', () => {
+    const ids = Object.values(OPEN_API.paths).map(({ get, post }) => (get ?? post)!.operationId)
+    assert.equal(new Set(ids).size, ids.length)
+    const published = readFileSync(join(ROOT, 'docs/reference/openapi.json'), 'utf8')
+    assert.doesNotMatch(published, /"enum": \[\s*"[^"]*",/)
   })
 
   it('convicts an unknown field, value, status or route, and a missing field', () => {

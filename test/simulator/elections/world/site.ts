@@ -26,7 +26,7 @@ import { type Clock, SILENT } from '../../../../node/index.ts'
 import { Instruments } from '../../../../node/metrics/instruments.ts'
 import { createReadings } from '../../../../node/metrics/readings.ts'
 import { type RunningNode, startNode } from '../../../../node/node.ts'
-import { createApi } from '../../../../node/web/api/addresses.ts'
+import { type ApiAnswer, createApi } from '../../../../node/web/api/addresses.ts'
 import { ApiError, type Reading } from '../../../../node/web/api/reading.ts'
 import { memoryJournal, memoryLastSigned, openChainStore } from '../../../../storage/index.ts'
 import { memoryDatabase } from '../../../../storage/memory-database.ts'
@@ -121,7 +121,7 @@ const readMetrics = createReadings(INSTRUMENTS)
 
 async function ask(node: RunningNode, reading: Reading, address: string): ReturnType<Ask> {
   if (address.startsWith('/api/')) {
-    const { status, file } = await createApi(reading)(address.slice('/api/'.length), true)
+    const { status, file } = (await createApi(reading)(address.slice('/api/'.length), true)) as ApiAnswer
     return { status, body: fromUtf8(file.content) ?? '' }
   }
   if (address !== '/metrics')

@@ -20,7 +20,7 @@ import { MAX_TEXT_BYTES, MAX_TOTAL_WEIGHT } from '../../../../core/ledger/limits
 import type { Answerer } from '../../../../network/index.ts'
 import { endpointsOf } from '../../../../node/http/endpoints.ts'
 import { createMetrics } from '../../../../node/metrics/metrics.ts'
-import { createApi } from '../../../../node/web/api/addresses.ts'
+import { type ApiAnswer, createApi } from '../../../../node/web/api/addresses.ts'
 import { openReading } from '../../../../node/web/api/reading.ts'
 import { type ChainCommands, withChainCommands } from '../../../support/client/chain-commands.ts'
 import { atADesk } from '../../../support/desk/desk.ts'
@@ -230,7 +230,7 @@ describe('a draft with the time 9e15', () => {
     const { genesis, networkId } = network
     const api = createApi(await openReading({ genesis: genesisFile(genesis), networkId }, answer))
     for (const address of ['elections.json', 'elections.csv', `elections/${uuid}.json`]) {
-      const { status, file } = await api(address, true)
+      const { status, file } = (await api(address, true)) as ApiAnswer
       assert.equal(status, 200, address)
       assert.match(Buffer.from(file.content).toString(), /9999-12-31T23:59:59.999Z/)
     }

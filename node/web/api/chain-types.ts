@@ -1,0 +1,101 @@
+/** The answers of the HTTP API about blocks, validators and ballots. `types.ts` has their addresses. */
+import type { Standing } from '../../../client/index.ts'
+import type { ElectionStatus, TransactionKind } from '../../../core/ledger/index.ts'
+
+/** Proves a header. */
+export interface HeaderCertificate {
+  /** The header of a block, in Base64. */
+  readonly header: string
+  /** The validators' signatures on that header, in Base64. Another node may have another quorum. */
+  readonly signatures: string
+}
+
+/** Proves an answer, so that you need not trust the server. */
+export interface Certificate extends HeaderCertificate {
+  /** The proof that the election or the ballot is in the state of that block, in Base64. */
+  readonly proof: string
+}
+
+/** The header of a final block. Ids and roots are in hexadecimal. */
+export interface HeaderDetails {
+  /** The network id. */
+  readonly network: string
+  /** The height of the block, from 1. */
+  readonly height: number
+  /** The time of the block. */
+  readonly time: string
+  /** The id of the block. */
+  readonly block: string
+  /** The id of the block before. At height 1, the network id. */
+  readonly parent: string
+  /** The protocol version at this height. */
+  readonly version: number
+  /** The root of the block's transactions. */
+  readonly transactionsRoot: string
+  /** The root of the state after the block. */
+  readonly stateRoot: string
+  /** The root of the validators' keys at this height. */
+  readonly validatorsRoot: string
+  /** The root of the validators' keys at the next height. */
+  readonly nextValidatorsRoot: string
+  /** The proof of this header. */
+  readonly certificate: HeaderCertificate
+}
+
+export interface BlockDetails extends HeaderDetails {
+  /** The transactions, in the order of the block. */
+  readonly transactions: readonly BlockTransaction[]
+}
+
+export interface BlockTransaction {
+  /** The id of the transaction, in hexadecimal. */
+  readonly id: string
+  /** The kind of the transaction. */
+  readonly kind: TransactionKind
+  /** The uuids of the elections that it names. */
+  readonly elections: readonly string[]
+  /** The tracker of a ballot. */
+  readonly tracker?: string
+  /** The encoded transaction, in Base64. */
+  readonly bytes: string
+}
+
+export interface ValidatorList extends HeaderDetails {
+  /** The number of validators that must sign a block of this height. */
+  readonly quorum: number
+  /** The validators of this height, in the order of their set. */
+  readonly validators: readonly ListedValidator[]
+  /** The validators of the next height, if they are other ones. */
+  readonly nextValidators?: readonly ListedValidator[]
+}
+
+export interface ListedValidator {
+  /** Its public key, in hexadecimal. */
+  readonly publicKey: string
+  /** Its name in the genesis file, or in the motion that admitted it. The header does not prove the name. */
+  readonly name?: string
+}
+
+export interface BallotDetails
+  extends Partial<Pick<Standing, 'isSealed' | 'isStruckOff' | 'whyInvalid' | 'replacedBy'>> {
+  /** The id of the election. */
+  readonly uuid: string
+  /** The tracker, in Base64 as on a receipt. */
+  readonly tracker: string
+  /** Where the election stands. */
+  readonly status: ElectionStatus
+  /** Whether the ballot is final. It stays true if the ballot is replaced. */
+  readonly isOnBoard: boolean
+  /** Whether the ballot counts now. Until the count, it can be replaced or struck off. */
+  readonly counts: boolean
+  /** The public credential of a final ballot, in hexadecimal. */
+  readonly credential?: string
+  /** A final ballot as an encoded transaction, in Base64. It proves which credential cast the ballot. */
+  readonly bytes?: string
+  /** The height of the block at which the node read this. */
+  readonly height: number
+  /** The time of that block. */
+  readonly time: string
+  /** The proof that the ballot is on the board, or that it is not. */
+  readonly certificate: Certificate
+}

@@ -1,0 +1,174 @@
+/**
+ * Reads and describes blocks, validators and ballots for the HTTP API (`api/`). docs/specification/json.md
+ * says how to verify these answers.
+ */
+import { setImmediate as pause } from 'node:timers/promises'
+import {
+  asResult,
+  ballotIdOf,
+  certifiedHead,
+  isEnd,
+  type SignedHead,
+  type Standing,
+  signedHead,
+  type VerifiedBlock,
+} from '../../../client/index.ts'
+import { assert, isoTime, present, quorum, toBase64, toHex, unwrap } from '../../../core/base/index.ts'
+import { ballotId, tracker as trackerOf } from '../../../core/election/index.ts'
+import {
+  decodeTransaction,
+  replacingId,
+  statusOf,
+  type Transaction,
+  transactionId,
+} from '../../../core/ledger/index.ts'
+import { type CertifiedHead, decodeCertifiedAnswer, encodeIds } from '../../../network/index.ts'
+import { TRANSACTIONS_PER_SLICE } from '../limits.ts'
+import type {
+  BallotDetails,
+  BlockDetails,
+  BlockTransaction,
+  Certificate,
+  HeaderCertificate,
+  HeaderDetails,
+  ListedValidator,
+  ValidatorList,
+} from './chain-types.ts'
+import { ApiError, type Read, type Reading } from './reading.ts'
+
+/** Describes the newest block's header. */
+export async function headAnswer(read: Reading): Promise<HeaderDetails> {
+  // The proof of the validators is the smallest answer under the newest header, and needs no disk.
+  const { answerTo } = await read((client) => asResult(client.validators()))
+  const { head } = unwrap(decodeCertifiedAnswer(answerTo('validators')[0]!))
+  return headerView(unwrap(signedHead(head)))
+}
+
+/** Describes the block at the height that an address names. */
+export async function blockAnswer(read: Reading, given: string): Promise<BlockDetails> {
+  const height = await finalHeight(read, given)
+  return blockView((await read((client) => asResult(client.block(height)))).value)
+}
+
+/** Lists the validators of the height that an address names. */
+export async function validatorsAnswer(read: Reading, given: string): Promise<ValidatorList> {
+  const height = await finalHeight(read, given)
+  const { value: block } = await read((client) => asResult(client.header(height)))
+  const { value: offices } = await read((client) => asResult(client.genesis()))
+  const listed = (keys: readonly Uint8Array[], at: number): readonly ListedValidator[] =>
+    keys.map((key) => present({ publicKey: toHex(key), name: offices.nameOf('validator', key, at) }))
+  return {
+    ...headerView(block),
+    quorum: quorum(block.validators.length),
+    validators: listed(block.validators, height),
+    ...(isEnd(block) && { nextValidators: listed(block.nextValidators, height + 1) }),
+  }
+}
+
+/** Says whether the ballot that an address names is on the board, and whether it counts. */
+export async function ballotAnswer(read: Reading, uuid: string, given: string): Promise<BallotDetails> {
+  const id = parseTracker(given)
+  const tracker = trackerOf(id)
+  // Look at the board first, because the node would also find a ballot that only waits in its pool.
+  const found = await read((client) => asResult(client.ballot(uuid, tracker)))
+  const cast =
+    found.value.position === undefined
+      ? undefined
+      : await read((client) => asResult(client.standing(uuid, id)))
+  const { value, answerTo } = cast ?? found
+  const { record } = (await read((client) => asResult(client.electionWithoutVotes(uuid)))).value
+  return {
+    uuid,
+    tracker,
+    status: statusOf(record),
+    isOnBoard: cast !== undefined,
+    counts: cast?.value.counts ?? false,
+    ...(cast && castFields(cast, id)),
+    height: value.height,
+    time: isoTime(value.time),
+    certificate: certificateIn(answerTo('ballot')[0]!),
+  }
+}
+
+function castFields({ value, answerTo }: Read<Standing>, id: Uint8Array): Partial<BallotDetails> {
+  const { isSealed, isStruckOff, whyInvalid, replacedBy } = value
+  const bytes = answerTo('transactions', encodeIds([id]))[0]!
+  const transaction = unwrap(decodeTransaction(bytes))
+  assert(transaction.kind === 'ballot', 'an id on the board is that of a ballot')
+  const credential = toHex(transaction.ballot.credential)
+  return present({ isStruckOff, isSealed, whyInvalid, replacedBy, credential, bytes: toBase64(bytes) })
+}
+
+/** Describes a verified block. It works in slices, so that voters' requests do not wait for a full block. */
+export async function blockView(block: VerifiedBlock): Promise<BlockDetails> {
+  const transactions: BlockTransaction[] = []
+  for (const bytes of block.transactions) {
+    if (transactions.length % TRANSACTIONS_PER_SLICE === 0) await pause()
+    transactions.push(transactionView(bytes))
+  }
+  return { ...headerView(block.head), transactions }
+}
+
+/** Returns the bytes of a certified answer as JSON. */
+export function certificateIn(chunk: Uint8Array): Certificate {
+  const { head, proof } = unwrap(decodeCertifiedAnswer(chunk))
+  return { ...headerCertificate(head), proof: toBase64(proof) }
+}
+
+function headerCertificate({ header, certificate }: CertifiedHead): HeaderCertificate {
+  return { header: toBase64(header), signatures: toBase64(certificate) }
+}
+
+function headerView(head: SignedHead): HeaderDetails {
+  const { header } = head
+  return {
+    network: toHex(header.networkId),
+    height: header.height,
+    time: isoTime(header.time),
+    block: head.id,
+    parent: toHex(header.parent),
+    version: header.version ?? 1,
+    transactionsRoot: toHex(header.transactionsRoot),
+    stateRoot: toHex(header.stateRoot),
+    validatorsRoot: toHex(header.validatorsRoot),
+    nextValidatorsRoot: toHex(header.nextValidatorsRoot),
+    certificate: headerCertificate(certifiedHead(head)),
+  }
+}
+
+function transactionView(bytes: Uint8Array): BlockTransaction {
+  const transaction = unwrap(decodeTransaction(bytes))
+  const ballot = transaction.kind === 'ballot' ? ballotId(transaction.ballot) : undefined
+  return {
+    id: toHex(replacingId(bytes) ?? ballot ?? transactionId(transaction)),
+    kind: transaction.kind,
+    elections: electionsNamedBy(transaction),
+    ...(ballot && { tracker: trackerOf(ballot) }),
+    bytes: toBase64(bytes),
+  }
+}
+
+function electionsNamedBy(transaction: Transaction): readonly string[] {
+  if (transaction.kind === 'draft') return [transaction.draft.uuid]
+  if (transaction.kind === 'ballot') return [transaction.ballot.uuid]
+  if (transaction.kind === 'request') return [...new Set(transaction.request.parts.map(({ uuid }) => uuid))]
+  return 'uuid' in transaction ? [transaction.uuid] : []
+}
+
+/** Returns the height that an address names. Fails unless the node has that block. */
+async function finalHeight(read: Reading, given: string): Promise<number> {
+  if (!/^[1-9]\d{0,14}$/.test(given))
+    throw new ApiError('invalid-parameter', 'a height is a whole number from 1; api/head.json has the newest')
+  const { height: newest } = (await read((client) => asResult(client.validators()))).value
+  if (Number(given) <= newest) return Number(given)
+  throw new ApiError('unknown-block', `there is no block ${given} yet; this node's newest is ${newest}`)
+}
+
+/** Reads a tracker in Base64 or Base64url. Both may be percent-encoded. */
+function parseTracker(given: string): Uint8Array {
+  try {
+    return ballotIdOf(decodeURIComponent(given).replaceAll('-', '+').replaceAll('_', '/'))
+  } catch {
+    throw new ApiError('invalid-parameter', 'a tracker has 43 characters of Base64; copy it from the receipt')
+  }
+}

@@ -1,0 +1,139 @@
+/** How blocks, ballots and archives below `api/` share the node with its other visitors. */
+import { strict as assert } from 'node:assert'
+import { randomBytes } from 'node:crypto'
+import { once } from 'node:events'
+import { get, type IncomingMessage } from 'node:http'
+import { gunzipSync } from 'node:zlib'
+import { genesisFile } from '../../../core/ledger/index.ts'
+import { type Answerer, NetworkError } from '../../../network/index.ts'
+import { type Api, type ApiAnswer, createApi } from '../../../node/web/api/addresses.ts'
+import { sendArchive } from '../../../node/web/api/download.ts'
+import { openReading } from '../../../node/web/api/reading.ts'
+import { API_QUEUES } from '../../../node/web/limits.ts'
+import { listen } from '../../../node/web/listener.ts'
+import { Questions } from '../../../node/web/questions.ts'
+import { aPeer, viewOf } from '../../support/client/certified-peers.ts'
+import { frozenWith } from '../../support/ledger/changes.ts'
+import { aChain, aDraft, extend, type TestChain } from '../../support/ledger/ledger-builders.ts'
+import { createMemoryHub } from '../../support/network/memory-hub.ts'
+import { aBridge } from '../../support/node/bridge.ts'
+
+/** Returns the API of a node with this chain. Each of the node's answers waits for `before`. */
+async function anApi(
+  chain: TestChain,
+  before: (protocol: string) => unknown = () => undefined,
+): Promise<Api> {
+  const hub = createMemoryHub()
+  const peer = await aPeer(hub, 'node', () => viewOf(chain))
+  const transport = hub.transport('pages')
+  await transport.start()
+  const id = await transport.dial(peer.address)
+  const answer: Answerer = async function* (protocol, _, request, signal) {
+    await before(protocol)
+    yield* transport.request(id, protocol, request, signal)
+  }
+  return createApi(
+    await openReading({ genesis: genesisFile(chain.genesis), networkId: chain.networkId }, answer),
+  )
+}
+
+async function outcome(api: Api, address: string, host?: string): Promise<string | number> {
+  const { code, status } = (await api(address, true, host)) as ApiAnswer
+  return code ?? status
+}
+
+describe('blocks below api/', () => {
+  it('are there as soon as the node has them', async () => {
+    const chain = aChain()
+    extend(chain, [])
+    const api = await anApi(chain)
+    assert.equal(await outcome(api, 'blocks/2.json'), 'unknown-block')
+    extend(chain, [])
+    assert.equal(await outcome(api, 'blocks/2.json'), 200)
+  })
+
+  it("wait in a queue, which one host cannot fill and which delays no election's answer", async () => {
+    const chain = aChain()
+    const uuid = frozenWith(chain, aDraft())
+    let release = (): void => undefined
+    const released = new Promise<void>((resolve) => (release = resolve))
+    let reads = 0
+    const api = await anApi(chain, (protocol) => protocol === 'blocks' && ++reads && released)
+    const { atOncePerHost, waitingPerHost } = API_QUEUES.blocks
+    const first = Array.from({ length: atOncePerHost + waitingPerHost }, () =>
+      outcome(api, 'blocks/1.json', 'a'),
+    )
+    const other = outcome(api, 'blocks/2.json', 'b')
+    assert.equal(await outcome(api, 'blocks/1.json', 'a'), 'unavailable')
+    assert.equal(await outcome(api, `elections/${uuid}.json`, 'a'), 200)
+    assert.equal(await outcome(api, `elections/${uuid}/archive.bel.gz`, 'a'), 'no-archive')
+    assert.equal(reads, 1)
+    release()
+    assert.deepEqual(new Set(await Promise.all([...first, other])), new Set([200]))
+    assert.equal(reads, 2)
+  })
+})
+
+describe('the download of an archive', () => {
+  const [PROOF, CHUNK] = [Buffer.from('proof'), randomBytes(64 * 1024)]
+
+  async function serving(answer: Answerer, use: (url: string) => Promise<void>): Promise<void> {
+    const bridge = aBridge(answer)
+    const questions = new Questions(bridge)
+    const listener = await listen('127.0.0.1:0', undefined, (call) => {
+      sendArchive('11111111111111', 'visitor', call, questions).catch(call.abort)
+    })
+    await use(`http://127.0.0.1:${listener.port}/`).finally(() => listener.close().finally(bridge.close))
+  }
+
+  it("has the node's chunks without the proof, and asks nothing for HEAD", () => {
+    const hosts: string[] = []
+    const answer: Answerer = async function* (_, from) {
+      hosts.push(from)
+      yield* [PROOF, CHUNK, CHUNK]
+    }
+    return serving(answer, async (url) => {
+      const { headers } = await fetch(url, { method: 'HEAD' })
+      assert.equal(headers.get('content-disposition'), 'attachment; filename="11111111111111.bel.gz"')
+      assert.deepEqual(gunzipSync(await (await fetch(url)).arrayBuffer()), Buffer.concat([CHUNK, CHUNK]))
+      assert.deepEqual(hosts, ['visitor'])
+    })
+  })
+
+  it('is refused if the node is busy', () => {
+    const answer: Answerer = () => {
+      throw new NetworkError('refused', 'busy')
+    }
+    return serving(answer, async (url) => {
+      const response = await fetch(url)
+      assert.deepEqual([response.status, response.headers.get('retry-after')], [503, '5'])
+      assert.match(await response.text(), /"code":"unavailable"/)
+    })
+  })
+
+  it('breaks off if the node fails after the last chunk', () => {
+    const answer: Answerer = async function* () {
+      yield* [PROOF, CHUNK, CHUNK]
+      throw new NetworkError('refused', 'damaged')
+    }
+    return serving(answer, (url) => assert.rejects(fetch(url).then((response) => response.arrayBuffer())))
+  })
+
+  it('begins before the archive ends, and frees the node when its client leaves', () => {
+    let onEnd = (): void => undefined
+    const ended = new Promise<void>((resolve) => (onEnd = resolve))
+    const endless: Answerer = async function* () {
+      try {
+        for (;;) yield CHUNK
+      } finally {
+        onEnd()
+      }
+    }
+    return serving(endless, async (url) => {
+      const [response] = (await once(get(url, { agent: false }), 'response')) as [IncomingMessage]
+      await once(response, 'data')
+      response.destroy()
+      await ended
+    })
+  })
+})

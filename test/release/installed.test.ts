@@ -121,7 +121,7 @@ describe('the installed package', () => {
       'typed.ts',
     ).catch((error) => assert.fail(`${error.stdout}`))
     assert.match(loaded, /client\/programs\.d\.ts/)
-    assert.doesNotMatch(loaded, /types\/packages\/|@types/)
+    assert.doesNotMatch(loaded, /types\/packages\/|@types\//)
   })
 
   it('runs the examples through a whole election, a kill after each step and a restart of all nodes', () =>

@@ -111,8 +111,7 @@ describe('a clerk who has the desk open twice', () => {
         await sees(one!, 'You have signed the list')
         await press(other!, /^Make 3 codes/)
         await sees(other!, 'You made the voting codes at another desk with the same key.')
-        await other!.getByRole('link', { name: 'All tasks of this election' }).click()
-        await sees(other!, 'Only that desk has the codes, so continue there.')
+        await sees(other!, 'New codes replace your earlier ones.')
         assert.equal(recordOf(chain, election).rolls.length, 1)
       } finally {
         await chromium.close()

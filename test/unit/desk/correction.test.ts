@@ -199,6 +199,26 @@ describe('a correction', () => {
       assert.match(words(left), /Tell the voters/)
     }))
 
+  it('goes on with the old codes if the desk is lost before it has sent the list of the copy', () =>
+    withTwoDesks(async (first, second) => {
+      const { id: election } = first
+      const { bytes: file } = await first.browser.post('save-codes', { election, passphrase })
+      await cancelForCorrection(first, second)
+      await signNext(first, election)
+      await rm(join(first.folder, 'elections'), { recursive: true })
+      await (await first.restart()).post('restore', { election, file, passphrase })
+
+      const pat = await sit(first, election)
+      const review = await pat.next()
+      assert.match(words(review), /unless that desk is lost.*Voters keep their codes/)
+      await pat.sign(review)
+      const copy = copiesOn(first)[0]!.draft.uuid
+      const sam = await sit(second, election)
+      await sam.sign(await passRoll(pat, sam, copy))
+      assert.equal(first.records()[0]!.course?.successor, copy)
+      assert.doesNotMatch(words((await sit(first, election)).tasks), /Step \d|letters: Mayor/)
+    }))
+
   it('carries a voter on paper into the copy after both desks were restored', () =>
     withTwoDesks(
       async (first, second) => {

@@ -171,6 +171,7 @@ describe('a lost desk', () => {
           })
           await first.send('paper', strikes)
           assert.deepEqual(scene.records().map(votersOnPaper), [1, 0, 1])
+          assert.match((await first.open(`election?election=${election}`)).text, /href="restore\?/)
 
           const third = await emptyDesk('registrar 1')
           await third.recover(backup)

@@ -191,14 +191,17 @@ describe('the tasks of an election', () => {
     assert.equal(lineOf(aSituation(chain, { voters: 3 }, second), 'compare'), 'compare: done')
   })
 
-  it('lead a clerk with two desks back to the one that has the codes', () => {
+  it('lead a clerk with two desks back to the one that has the codes, or replace those of a lost one', () => {
     const chain = aChain()
     const { draft, chunks, signatures } = aPreparation(chain.networkId, DRAFT, aRoll(3))
     extend(chain, [draft, ...chunks, signatures[0]!])
-    for (const files of [{ voters: 3 }, { voters: 3, roll: 'ab'.repeat(32) }]) {
+    for (const files of [{}, { voters: 3, roll: 'ab'.repeat(32) }]) {
       assert.equal(lineOf(aSituation(chain, files), 'codes'), 'codes: blocked other-desk')
       assert.equal(lineOf(aSituation(chain, files), 'letters'), 'letters: blocked other-desk')
     }
+    assert.equal(lineOf(aSituation(chain, { voters: 3 }), 'codes'), 'codes: todo')
+    extend(chain, [signatures[1]!])
+    assert.equal(lineOf(aSituation(chain, { voters: 3 }), 'codes'), 'codes: done')
   })
 
   it('let two registrars who have both published codes agree on one list', () => {

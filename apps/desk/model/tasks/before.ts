@@ -109,7 +109,7 @@ function hasOthersCodes(situation: Situation): boolean {
  * Whether another desk has published a roll with this clerk's key. In that case, only the other desk has the
  * voting codes.
  */
-function hasCodesElsewhere({ kind, rolls, files, registrar }: Situation): boolean {
+export function hasCodesElsewhere({ kind, rolls, files, registrar }: Situation): boolean {
   // After an interrupted replacement, some ballot papers still have this desk's earlier rolls.
   if (kind === 'papers' && files.roll !== undefined) return false
   return (
@@ -164,12 +164,22 @@ const codes: Rule = (situation) => {
   if (!isRegistrar(situation)) return codesOfOthers(situation)
   if (hasOthersCodes(situation)) return undefined
   if (hasOtherMaker(situation)) return codesOfOthers(situation)
-  if (hasCodesElsewhere(situation)) return blocked('codes', 'other-desk')
+  if (hasCodesElsewhere(situation)) return codesElsewhere(situation)
   const own = situation.rolls.find(({ hash, isComplete }) => isComplete && hash === files.roll)
   if (hasOwnKey(situation, own?.signers)) return done('codes')
   if (situation.acceptedRoll !== undefined) return own ? done('codes') : blocked('codes', 'other-roll')
   if (awaitsMaker(situation)) return codesOfOthers(situation)
   return files.voters === undefined ? blocked('codes', 'no-voters') : toSign('codes', situation)
+}
+
+/** The other desk may be lost. The registrars then wait in vain for its file, until this desk replaces the roll. */
+function codesElsewhere(situation: Situation): TaskStatus {
+  const { files, acceptedRoll } = situation
+  if (files.roll === undefined && acceptedRoll !== undefined) return done('codes')
+  const isReplaceable = mayReplaceRoll(situation) && !isCosigned(situation)
+  return isReplaceable && files.roll === undefined && files.voters !== undefined
+    ? toSign('codes', situation)
+    : blocked('codes', 'other-desk')
 }
 
 /**
@@ -224,11 +234,11 @@ const key: Rule = ({ slowest, exchanges = [] }) => {
 export const letters: Rule = onlyWithCodes((situation) => {
   const { slowest, files } = situation
   if (!isRegistrar(situation) || hasOthersCodes(situation) || hasOtherMaker(situation)) return undefined
-  if (hasCodesElsewhere(situation)) return blocked('letters', 'other-desk')
+  const isOver = slowest !== undefined && hasCountBegun(slowest.record)
+  if (hasCodesElsewhere(situation)) return isOver ? passed('letters') : blocked('letters', 'other-desk')
   if (files.roll === undefined) return blocked('letters', 'no-codes')
   const isSent = files.isPrinted || files.mails?.hasReplacedLetters === true
-  if (slowest !== undefined && hasCountBegun(slowest.record))
-    return isSent ? done('letters') : passed('letters')
+  if (isOver) return isSent ? done('letters') : passed('letters')
   if (situation.acceptedRoll === undefined) return blocked('letters', 'roll-not-accepted')
   if (situation.acceptedRoll !== files.roll) return blocked('letters', 'other-roll')
   if (isSent) return done('letters')

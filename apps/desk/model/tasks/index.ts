@@ -28,6 +28,7 @@ import {
 
 export {
   foreignRolls,
+  hasCodesElsewhere,
   hasSignedForeign,
   isCosigned,
   mayMakeCodes,

@@ -2,6 +2,7 @@
 
 import { isBeforeClosing } from '../../../../core/ledger/index.ts'
 import { recordsOf } from '../members.ts'
+import { hasCodesElsewhere } from './before.ts'
 import { onlyWithCodes } from './enrolment.ts'
 import { done, isRegistrar, type Rule, type TaskId, todo } from './task.ts'
 
@@ -9,10 +10,14 @@ import { done, isRegistrar, type Rule, type TaskId, todo } from './task.ts'
 export const SAFEKEEPING: readonly TaskId[] = ['restore', 'save-codes', 'delete-codes']
 
 export const restore: Rule = onlyWithCodes((situation) => {
-  const { register } = situation.files.safekeeping ?? {}
-  if (!isRegistrar(situation) || (register !== 'lost' && register !== 'absent')) return undefined
+  const { register, codes } = situation.files.safekeeping ?? {}
+  if (!isRegistrar(situation)) return undefined
   // After the closing, each page that needs the register asks for it.
   const isNeeded = recordsOf(situation).some(isBeforeClosing)
+  // Another registrar's file has no codes, so the clerk's backup can still add them.
+  if (register === 'held' && isNeeded && codes === 'none' && hasCodesElsewhere(situation))
+    return { ...todo('restore'), isOptional: true }
+  if (register !== 'lost' && register !== 'absent') return undefined
   return { ...todo('restore'), isOptional: register === 'absent' || !isNeeded }
 })
 

@@ -9,7 +9,7 @@ import { replacementProblems } from '../../../office/plans/rolls/maker.ts'
 import { ownRecord } from '../../model/members.ts'
 import { partNames } from '../../model/safekeeping/registers.ts'
 import type { DeskElection } from '../../model/situation.ts'
-import { foreignRolls, mayMakeCodes, type Task, tasksOf } from '../../model/tasks/index.ts'
+import { foreignRolls, hasCodesElsewhere, mayMakeCodes, type Task, tasksOf } from '../../model/tasks/index.ts'
 import { useList } from '../../model/voters/code-sets.ts'
 import { hasCodesFor, planCodes, publishCodes, publishedRolls } from '../../model/voters/codes.ts'
 import { partsOf, readPart } from '../../model/voters/comparison.ts'
@@ -134,7 +134,9 @@ export async function codesSigning(
   const [story, begin] = keepsCodes ? [t.keptStory, t.keep] : [t.story, t.make({ count })]
   const [rival] = foreignRolls(situation)
   const source = { list: await digestOf(folder, voters), codes, published: publishedRolls(election) }
+  const isElsewhere = hasCodesElsewhere(situation)
   const problems = problemsOf({
+    'other-desk': isElsewhere && texts.elections.obstacles['other-desk'],
     'rival-roll': rival !== undefined && t.rival({ name: situation.nameOf(rival.publisher) }),
   })
   const ofMaker = hasCodesFor(election, voters) ? [] : replacementProblems(election.members)
@@ -142,7 +144,7 @@ export async function codesSigning(
     title: t.title,
     plan: await planFrom(request, election, source, [...problems, ...ofMaker, ...doubts]),
     summary: [
-      paragraph(offered ? t.replaces : story),
+      paragraph(offered || (isElsewhere && !keepsCodes) ? t.replaces : story),
       needsLetters && paragraph(texts.publish.letters({ areKept: false })),
     ],
     more: !offered && details(texts.voters.title, tableLinks(texts, uuid)),

@@ -7,7 +7,8 @@
  *
  * `visit` measures, in this order:
  * 1. this build, and a bare HTTP/2 server that gives the same answers. `visit-own` measures only these.
- * 2. the last release with its own page, at a sixth of the rate. `visit-released` measures only this.
+ * 2. the last release with its own page, at a quarter of the rate, which keeps it busy. `visit-released`
+ *    measures only this.
  *
  * `visit-open` measures the daemons' memory while `--voters` have the page open.
  */
@@ -29,7 +30,8 @@ import { type Options, progress, type Report } from './report.ts'
 /** The release closes a connection after 10 idle seconds, so a longer reading would change only the duration. */
 const RELEASED_READING_S = 6
 const RELEASED_S = 20
-const BARE = { reading: 1, seconds: 5 } as const
+/** The bare server is measured after 17 seconds under load, when V8 has compiled its code. */
+const BARE = { reading: 3, seconds: 10 } as const
 
 /** Prints `visit.*`. */
 export async function run(report: Report, options: Options): Promise<void> {
@@ -37,7 +39,7 @@ export async function run(report: Report, options: Options): Promise<void> {
   const { rate, seconds } = options
   const old = await runReleased(report, {
     ...options,
-    rate: Math.ceil(rate / 6),
+    rate: Math.ceil(rate / 4),
     seconds: Math.min(seconds, RELEASED_S),
   })
   report('visit.rate', own.rate, 'a second', { against: [RELEASE, old.rate] })

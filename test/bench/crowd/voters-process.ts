@@ -60,6 +60,7 @@ process.on('message', () => {
   process.send!({ visits, pages: open.size, connections } satisfies VotersLog)
 })
 for (const voter of plan.voters) {
-  if (voter.dueAt > Date.now()) await sleep(voter.dueAt - Date.now())
+  const waitMs = voter.dueAt - Date.now()
+  if (waitMs > 0) await sleep(waitMs)
   void visit(voter)
 }

@@ -145,10 +145,8 @@ async function readToEnd(reader: Reader, from: number, most = WHOLE_LIST_MAX): P
 async function askForLive(reader: Reader, long: LongList): Promise<readonly ProvenElection[] | undefined> {
   const found = new Map<number, ProvenElection>()
   for (let from = 0; from < Number.POSITIVE_INFINITY; ) {
-    let reached = 0
-    const question = { ...pieceQuestion(reader, LIVE_FROM + from), onAsk: () => void reached++ }
-    const answered = await askCertified(reader, question, READ_PEERS)
-    if (answered.answers.length < Math.min(READ_PEERS, reached)) return undefined
+    const answered = await askCertified(reader, pieceQuestion(reader, LIVE_FROM + from), READ_PEERS)
+    if (!rulesOutHiding(reader, answered)) return undefined
     const oldestFirst = credible(reader, answered).sort((a, b) => a.head.header.height - b.head.header.height)
     from = Number.POSITIVE_INFINITY
     for (const { value } of oldestFirst) {

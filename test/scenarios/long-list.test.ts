@@ -103,6 +103,11 @@ describe('a list with more ended elections than a client reads', () => {
     assert.ok(!asked.includes(4096))
   })
 
+  it('has the live elections if the only peer hides them', async () => {
+    const { client } = await aClient(chain, [HIDING])
+    assert.equal((await client.currentElections()).elections[0]?.uuid, uuid)
+  })
+
   it('is read whole for a trustee that forgets, because an ended exchange can still need its key', async () => {
     const { uuids } = await (await aClient(chain, [{}])).client.everyElection()
     assert.equal(new Set(uuids).size, ENDED + 1)

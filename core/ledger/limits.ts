@@ -395,8 +395,9 @@ export const BOARD_DEPTH = 30
 /** Maximum number of ballots on a board. */
 export const MAX_BALLOTS: number = 2 ** BOARD_DEPTH
 /**
- * Maximum number of ballots cast with one credential in one minute, by the blocks' timestamps. A voter who
- * corrects a mistake needs two or three. Elections of protocol version 5 have the next two limits instead.
+ * Maximum number of ballots cast with one credential in one minute, by the blocks' timestamps, in elections
+ * before protocol version 5. A voter who corrects a mistake needs two or three. Later elections have the next
+ * two limits instead.
  */
 export const MAX_BALLOTS_PER_MINUTE = 6
 /**
